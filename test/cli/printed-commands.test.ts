@@ -25,7 +25,7 @@ it("quotes files and a log's node names in init and explain", async () => {
     const minute = i >> 1;
     return `2026-03-01 10:${String(minute).padStart(2, "0")},${NAME}${i % 2},${minute > 5 && minute < 15 ? 40 : 20 + (i % 3)}`;
   });
-  const log = temporary.write("my log.csv", ["time,node,temperature", ...rows].join("\n"));
+  const log = temporary.write("my log.csv", ["time,node,value", ...rows].join("\n"));
   const file = inFolder(`${NAME}.yaml`);
   const { stderr } = await called("init", log, "--alarm", ">30", "--out", file);
   expect(wordsIn(stderr, /resonance run .*/)).toEqual(["resonance", "run", file, "--out", "FOLDER"]);

@@ -184,6 +184,11 @@ export function minutesSecondsUs(text: string): number {
   );
 }
 
+/** Whether a text is minutes, seconds and milliseconds, as Cooja writes them: 01:14.262. No time of day has this form. */
+export function isMinutesToMilliseconds(text: string): boolean {
+  return /^\d{1,6}:[0-5]\d\.\d{3}$/.test(text);
+}
+
 function hours(minutes: string): string {
   return `${Math.floor(Number(minutes) / 60)}:${String(Number(minutes) % 60).padStart(2, "0")}`;
 }

@@ -1,5 +1,6 @@
 /** Streaming tokenizer that splits a table's text into lines and cells. */
 import { SettingError } from "../../base/setting-error.ts";
+import { coojaCells } from "./cooja-lines.ts";
 import { forEachObject, type RecordHandler } from "./json-records.ts";
 import { HEAD_LINES, LOG_COLUMNS, logLineReader, parseLogLine } from "./log-lines.ts";
 
@@ -11,8 +12,8 @@ export const MAX_LINE_LENGTH = 1_000_000;
 /** Length limit of a multi-line quoted cell; beyond it, the quote counts as unclosed. */
 const MAX_QUOTED = 65_536;
 
-/** Column separator: one character, or " " for any run of spaces and tabs. "{" means JSON objects and "<" means log lines. */
-export type Separator = "," | ";" | "\t" | "|" | " " | "{" | "<";
+/** Column separator: one character, or " " for any run of spaces and tabs. "{" means JSON objects, "<" log lines, and ">" those of Cooja. */
+export type Separator = "," | ";" | "\t" | "|" | " " | "{" | "<" | ">";
 
 /**
  * Calls `onRecord` with the cells and last line number of each non-empty record, until it returns false. Accepts all line endings and RFC
@@ -30,10 +31,8 @@ export function forEachRecord(
     return;
   }
   let line = 0;
-  if (separator === "<") {
-    const head: string[] = [];
-    forEachLine(pieces, fileName, (text) => parseLogLine(text) === undefined || head.push(text) < HEAD_LINES);
-    const cellsOf = logLineReader(head);
+  if (separator === "<" || separator === ">") {
+    const cellsOf = separator === ">" ? coojaCells : logLineReader(readTimedHead(pieces, fileName));
     const handleLogLine = (text: string) =>
       ++line > 0 && (text.trim() === "" || onRecord(cellsOf(text), line) !== false);
     if (onRecord([...LOG_COLUMNS], 0) !== false) forEachLine(pieces, fileName, handleLogLine);
@@ -50,6 +49,12 @@ export function forEachRecord(
     return cells === undefined || onRecord(unwrapLine(cells, separator), line) !== false;
   };
   if (forEachLine(pieces, fileName, handleLine) && partialRecord !== undefined) throw unclosedError(line, fileName);
+}
+
+function readTimedHead(pieces: TextChunks, fileName: string): readonly string[] {
+  const head: string[] = [];
+  forEachLine(pieces, fileName, (text) => parseLogLine(text) === undefined || head.push(text) < HEAD_LINES);
+  return head;
 }
 
 /** Whether a row is a logger's own record, not a reading: WinCC writes $RT_OFF$, $RT_COUNT$ and others in place of a tag. */

@@ -1,12 +1,12 @@
 /** What the adviser and the page use of the importers. */
 
+export { type ColumnQuestion, toAnswer } from "../../input/log/column-question.ts";
 export { DATE_ORDERS, type LogHints } from "../../input/log/log-hints.ts";
-export { formatAlarmPrompt } from "./log/alarm-offer.ts";
 export { detectLines } from "./log/detect-lines.ts";
-export { type DetectedLog, detectLog } from "./log/detect-log.ts";
-export { type DetectedTextLog, detectTextLog } from "./log/detect-text-log.ts";
+export { detectAnyLog } from "./log/detect-log.ts";
 export {
   describeSilentNodes,
+  diagnoseRows,
   formatLogSummary,
   formatLogTime,
   formatValueColumns,
@@ -14,10 +14,12 @@ export {
   summarizeLog,
   timeKind,
 } from "./log/log-summary.ts";
-export type { PriorityColumn } from "./log/text-columns.ts";
+export { formatQuestion, OpenQuestionsError } from "./log/open-questions.ts";
+export type { DetectedTextLog } from "./log/read-messages.ts";
+export type { DetectedLog } from "./log/read-readings.ts";
 export {
+  formatAlarmPrompt,
   inspectTextLog,
-  savingsWarnings,
   type TextLogInspection,
   textLogNotes,
 } from "./log/text-log-summary.ts";

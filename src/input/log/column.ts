@@ -1,6 +1,12 @@
 /** A table's column, and the kinds of its cells. */
 
-import { epochDays, isBeyondDay, parseTimeOfDay, splitDate } from "../../../models/data/table/calendar.ts";
+import {
+  epochDays,
+  isBeyondDay,
+  isMinutesToMilliseconds,
+  parseTimeOfDay,
+  splitDate,
+} from "../../../models/data/table/calendar.ts";
 import { cellLogTime } from "../../../models/data/table/log-time.ts";
 import { isGap, splitUnit } from "../../../models/data/table/number.ts";
 
@@ -47,7 +53,7 @@ const BASIC = /^\d{8}T\d{4}(?:\d{2})?(?:[.,]\d+)?Z?$/;
 export function cellKind(cell: string): CellKind {
   if (isGap(cell)) return "gap";
   if (CLOCK.test(cell) && parseTimeOfDay(cell) !== undefined) return "clock";
-  if (isBeyondDay(cell)) return "clock";
+  if (isBeyondDay(cell) || isMinutesToMilliseconds(cell)) return "clock";
   const date = splitDate(cell);
   if (date !== undefined && parseTimeOfDay(date.clock) !== undefined) {
     const orders = ["day-month-year", "month-day-year", "year-month-day"] as const;

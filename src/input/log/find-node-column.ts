@@ -1,4 +1,4 @@
-/** Finds the column that names the nodes of a log, a track or a log of frames. */
+/** Finds the column that names the nodes of a track or a log of frames. */
 
 import { NodeColumnSearch } from "../../../models/data/table/node-column.ts";
 import { hashCells, markRepeatedRows } from "../../../models/data/table/repeated-rows.ts";
@@ -11,11 +11,7 @@ const SENSOR = /^(?:sensor|node|device|mote|tag|var_?name)(?:[ _-]?(?:name|id))?
  * Finds the node column: one whose values alternate or explain repeated times, or a constant one named as a sensor id.
  * @param timesUs row times; NaN if missing
  */
-export function findNodeColumn(
-  columns: readonly Column[],
-  timesUs: readonly number[],
-  hasHeader: boolean,
-): Column | undefined {
+export function findNodeColumn(columns: readonly Column[], timesUs: readonly number[]): Column | undefined {
   const candidates = columns.filter(({ isReceiverField }) => !isReceiverField);
   const search = new NodeColumnSearch(candidates.map(({ name }, index) => ({ name, index })));
   const rows = timesUs.flatMap((us, row) =>
@@ -32,9 +28,5 @@ export function findNodeColumn(
   const found = search.bestColumn();
   if (found !== undefined) return candidates.find(({ name }) => name === found.name);
   const isConstant = ({ cells }: Column) => cells.every((cell) => cell === cells[0] && cell !== "");
-  return candidates.find(
-    (candidate) =>
-      isConstant(candidate) &&
-      (hasHeader ? SENSOR.test(candidate.name) : candidate.kind === "number" && /^\d+$/.test(candidate.cells[0])),
-  );
+  return candidates.find((candidate) => isConstant(candidate) && SENSOR.test(candidate.name));
 }

@@ -9,14 +9,18 @@ export interface LogErrorDetails {
   readonly cause: string;
   /** Without a final period. */
   readonly cure: string;
+  /** For an ambiguous time: the values of the flag that settles it, each with its meaning. */
+  readonly answers?: { readonly [value: string]: string };
 }
 
 export class LogError extends SettingError {
   override readonly name = "LogError";
   sentences: readonly [cause: string, cure: string];
+  readonly answers: LogErrorDetails["answers"];
 
-  constructor({ path, cause, cure: remedy }: LogErrorDetails) {
+  constructor({ path, cause, cure: remedy, answers }: LogErrorDetails) {
     super({ path, cause, found: cause, expected: remedy, hint: remedy });
+    this.answers = answers;
     this.sentences = [`${cause}.`, `${remedy}.`];
     this.message = this.sentences.join(" ");
   }

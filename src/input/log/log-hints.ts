@@ -1,4 +1,4 @@
-/** User options that override the detection of a log's format. */
+/** What the user says about a log: the roles of its columns, and what its format leaves open. */
 import type { DateOrder } from "../../../models/data/table/calendar.ts";
 
 export interface LogHints {
@@ -9,6 +9,8 @@ export interface LogHints {
   readonly node?: string | null | undefined;
   /** Column that marks important texts: "incident", or "priority=high,urgent" to select values; `null`: no column does. */
   readonly event?: string | null | undefined;
+  /** For messages: the column whose time, where a row has one, replaces the row's own. */
+  readonly endTime?: string | undefined;
   /** The quantity to read, where one column holds several; `null`: all rows are read. */
   readonly metric?: string | null | undefined;
   readonly dateOrder?: DateOrder | undefined;
@@ -17,7 +19,7 @@ export interface LogHints {
   readonly decimal?: "point" | "comma" | undefined;
 }
 
-/** The value of `--node`, `--event` or `--metric` that declines a guess. */
+/** The value of `--node`, `--event` or `--metric` that names no column. */
 export const NONE = "none";
 
 /** Replaces {@link NONE} by `null`, unless the log has a column of that name. */

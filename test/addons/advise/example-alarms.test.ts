@@ -1,4 +1,4 @@
-// `init` writes a scenario for a log, with alarm limits marked `example: true`. `called` runs the command line.
+// The drafts of earlier releases have alarm limits marked `example: true`. `called` runs the command line.
 
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), "resonance-examples-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const EXAMPLE_NOTE = /\bexamples\b[^.]+audience\.alarm/;
 
-describe("example alarm limits written by init", () => {
+describe("example alarm limits", () => {
   const log = join(folder, "log.csv");
   const scenario = join(folder, "log.yaml");
   const level = (i: number) => 20 + 5 * Math.sin(i / 9) + (i % 40 === 0 ? 9 : 0);
@@ -21,7 +21,11 @@ describe("example alarm limits written by init", () => {
   writeFileSync(log, ["time,temperature", ...rows].join("\n"));
 
   it("are flagged by run and sweep until the marker is removed, which keeps cached results valid", async () => {
-    expect(await called("init", log, "--out", scenario)).toMatchObject({ code: 0 });
+    const { stdout } = await called("init", log, "--alarm", ">26");
+    writeFileSync(
+      scenario,
+      stdout.replace("above: 26 }", "above: 26, example: true }").replace(/file: .*/, "file: log.csv"),
+    );
     const part = ["--set", "duration=30min", "--set", "nodes.count=2"];
     const out = ["--out", join(folder, "study"), "--workers", "1"];
     expect((await called("run", scenario, ...part)).stdout).toMatch(EXAMPLE_NOTE);

@@ -3,7 +3,7 @@ import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
 import { timeReader } from "../../../models/data/table/time-format.ts";
 import { inferStatePart } from "../../../src/addons/importers/sets/infer-labels.ts";
-import { lines, understood } from "./log/support.ts";
+import { choicesOf, lines, understood } from "./log/support.ts";
 import { archive, textIn, workbookFiles } from "./packed/support.ts";
 
 const parquetText = (options: Parameters<typeof parquetWriteBuffer>[0]) =>
@@ -14,7 +14,7 @@ describe("an index", () => {
 
   it.each([",temp,humidity", "# loft\n,temp,humidity", ",temp,humidity\n,°C,%", "time,temp,humidity\n,21,40\n,22,41"])(
     "of times keeps the names in %j",
-    (header) => expect(understood(`${header}\n${rows}`).otherValues).toEqual(["humidity"]),
+    (header) => expect(choicesOf(`${header}\n${rows}`).value.slice(0, 2)).toEqual(["temp", "humidity"]),
   );
 
   it.each(["ms", "us"])("of numbers takes the unit %s from --timestamp, whatever its name", (unit) => {
@@ -23,7 +23,7 @@ describe("an index", () => {
   });
 
   it("of row numbers is not offered as a reading", () => {
-    const filtered = lines(({ iso, value, i }) => `${iso},${value},${i * i}`);
+    const filtered = lines(({ iso, value, i }) => `${iso},${value},${i}`);
     expect(understood(`time,temp,__index_level_0__\n${filtered}`).otherValues).toEqual([]);
   });
 

@@ -5,12 +5,13 @@ import { zipSync } from "fflate";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { toLogText } from "../../../models/data/table/sample.ts";
 import { TIME_FORMS, timeReader } from "../../../models/data/table/time-format.ts";
-import { detectTextLog } from "../../../src/addons/importers/log/detect-text-log.ts";
+import { detectAnyLog } from "../../../src/addons/importers/log/detect-log.ts";
+import { summarizeLog } from "../../../src/addons/importers/log/log-summary.ts";
 import { parseMesh } from "../../../src/addons/importers/mesh/parse-mesh.ts";
 import { packedKind } from "../../../src/input/packed-signatures.ts";
 import type { Targets } from "../../../src/tools/fuzz/mutate.ts";
 import { sample, textTarget } from "../../fuzz/text-target.ts";
-import { lines, READINGS, understood } from "./log/support.ts";
+import { lines, questionsOf, READINGS } from "./log/support.ts";
 import { EXAMPLES } from "./mesh/examples.ts";
 import { archive, gzip, textIn, workbookFiles } from "./packed/support.ts";
 
@@ -43,7 +44,13 @@ const meshes = Object.values(EXAMPLES).map(({ text }) => text);
 const isXml = (text: string) => text.startsWith("<");
 
 export const TARGETS: Targets = {
-  logs: textTarget(LOGS, (text) => detectTextLog(toLogText(text), "my.csv") ?? understood(text)),
+  logs: textTarget(LOGS, (text) => {
+    // A log that asks is read with the first choice for each of its columns.
+    const roles = questionsOf(text).filter(({ flag }) => flag === "value" || flag === "node");
+    const answers = Object.fromEntries(roles.map(({ flag, choices }) => [flag, choices[0].name]));
+    const log = detectAnyLog(toLogText(text), "my.csv", { ...answers, metric: null, event: null });
+    return "texts" in log ? log : summarizeLog(log);
+  }),
   dates: textTarget(DATES, (text) => {
     for (const time of TIME_FORMS) {
       const us = timeReader({ time, decimal: "point", order: "oldest-first" })(text);

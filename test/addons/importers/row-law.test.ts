@@ -46,8 +46,8 @@ const time = (i: number) => `2026-05-04T08:${10 + i}:00Z`;
 const textsOf = ({ diagnostics }: { diagnostics: readonly Diagnostic[] }) => diagnostics.map(diagnosticText);
 const sampleCount = (sensor: Sensor) => sensor.series("a", 0, streamKey("", "sensor"), 0, sensor.durationUs!).count;
 
-function readLog(text: string): Outcome {
-  const { data, warnings } = inspectLogText(toLogText(text), "a.csv", {});
+function readLog(text: string, hints = {}): Outcome {
+  const { data, warnings } = inspectLogText(toLogText(text), "a.csv", hints);
   return { count: data.rows, messages: warnings };
 }
 
@@ -71,8 +71,16 @@ const READERS = {
     read: (text) => readWaypoints(text.replaceAll(",", " ")),
   },
   logs: { header: "time,temp", row: (i) => `${time(i)},${20 + (i % 7)}`, read: readLog },
-  "logs of nodes": { header: "node,time,temp", row: (i) => `${"ab"[i % 2]},${time(i)},${i % 7}`, read: readLog },
-  "logs of elapsed times": { header: "time (s),temp,rh", row: (i) => `${10 * i},${i % 7},${i % 5}`, read: readLog },
+  "logs of nodes": {
+    header: "node,time,temp",
+    row: (i) => `${"ab"[i % 2]},${time(i)},${i % 7}`,
+    read: (text) => readLog(text, { value: "temp", node: "node" }),
+  },
+  "logs of elapsed times": {
+    header: "time (s),temp,rh",
+    row: (i) => `${10 * i},${i % 7},${i % 5}`,
+    read: (text) => readLog(text, { value: "temp", node: "none" }),
+  },
   "text logs": { header: "time,message", row: (i) => `${time(i)},the pump n${i} has stopped`, read: readLog },
   quantities: {
     header: "timestamp,a,b",
@@ -285,7 +293,10 @@ describe("a table of samples keeps its header", () => {
     ["without labels", text, ROWS],
     ["with a damaged first time", text.replace("\n0", "\nabout 0"), ROWS - 1],
   ])("%s", (_, table, rows) => {
-    expect(inspectFile(temporary.write("a.csv", table), {}).data).toMatchObject({ time: "time (s)", rows });
+    expect(inspectFile(temporary.write("a.csv", table), { value: "x", node: "none" }).data).toMatchObject({
+      time: "time (s)",
+      rows,
+    });
   });
 
   it("with CR line ends, however long", () => {

@@ -115,7 +115,7 @@ it.each([
 describe("init", () => {
   async function draft(name: string, rows: readonly string[]) {
     const [log, file] = [temporary.write(`${name}.csv`, logOf(rows)), `${temporary.folder}/${name}.yaml`];
-    const { stdout } = await called("init", log, "--event", "state=raised", "--out", file, "--json");
+    const { stdout } = await called("init", log, "--value", "text", "--event", "state=raised", "--out", file, "--json");
     const drafted = JSON.parse(stdout);
     return { ...drafted, settings: parse(drafted.scenario) };
   }
@@ -139,7 +139,17 @@ describe("init", () => {
       const state = n % 2 ? "Deasserted" : "Asserted";
       return `${(35 + n).toString(16)} | 2026-03-02 | 10:${10 + n}:00 | Fan #0x41 | Lower Critical going low | ${state}`;
     });
-    const { stdout } = await called("init", temporary.write("records.log", rows.join("\n")), "--json");
+    const { stdout } = await called(
+      "init",
+      temporary.write("records.log", rows.join("\n")),
+      "--value",
+      "column 5",
+      "--node",
+      "none",
+      "--event",
+      "column 6=Asserted",
+      "--json",
+    );
     expect(parse(JSON.parse(stdout).scenario).sensor.kind).toBe("text");
   });
 

@@ -2,21 +2,19 @@
 
 import * as Prompt from "effect/cli/Prompt";
 import * as Effect from "effect/Effect";
-import { printable } from "../../../../reports/terminal-text.ts";
 import { parseArea } from "../../../features/parse-amounts.ts";
-import type { PriorityColumn } from "../../importers/api.ts";
 import { ALARM_EXPECTED, parseAlarm } from "../draft/alarm-option.ts";
 import type { ScenarioDraft } from "../draft/draft-scenario.ts";
 import type { AdviceInput } from "../logs/advice-options.ts";
+import { askColumn } from "./column-prompts.ts";
 
 /** Returns the typed or prompted values. */
 export const promptForMissing = Effect.fnUntraced(function* (
   typed: AdviceInput & { readonly event: string | undefined },
-  { isTextLog, priority }: ScenarioDraft,
+  { isTextLog, levelQuestion }: ScenarioDraft,
 ) {
   const alarm = typed.alarm ?? (isTextLog ? undefined : yield* askAlarm);
-  const values = priority && (yield* askEventValues(priority));
-  const event = values === undefined ? typed.event : `${priority!.column}=${values}`;
+  const event = levelQuestion === undefined ? typed.event : yield* askColumn(levelQuestion);
   const nodes = typed.nodes ?? (yield* askNodes);
   const area = typed.area ?? (yield* askArea);
   const sockets = typed.sockets ?? (yield* askMains);
@@ -31,14 +29,8 @@ const ask = Effect.fnUntraced(function* <A>(message: string, expected: string, p
   return text === "" ? undefined : parse(text);
 });
 
-const askEventValues = ({ column, values }: PriorityColumn) =>
-  ask(
-    `Which messages must not be missed? Those whose ${printable(column)} is … (${printable(values.join(", "))}; Enter: not known)`,
-    `some of ${printable(values.join(", "))}, separated by commas`,
-    (text) => (text.split(",").every((choice) => values.includes(choice.trim())) ? text : undefined),
-  );
 const askAlarm = ask(
-  'Which readings are an alarm? (such as ">62 °C"; Enter: guess from the log)',
+  'Which readings are an alarm? (such as ">62 °C"; Enter: none)',
   ALARM_EXPECTED,
   (text) => parseAlarm(text) && text,
 );

@@ -1,6 +1,5 @@
 /** `resonance advise`: recommends a protocol and settings for a log of readings, or answers questions about a mesh. */
 
-import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
@@ -16,7 +15,7 @@ import { print, printResult, printToStderr, programName, terminalStyle } from ".
 import type { SweepProgress } from "../../../study/progress.ts";
 import type { ParsedMesh } from "../../importers/api.ts";
 import type { Stage } from "../logs/stages.ts";
-import { logOptions, toLogReadOptions } from "./log-options.ts";
+import { commandWith, flagName, logOptions, toLogReadOptions } from "./log-options.ts";
 
 const log = argument("log", "A log of readings, such as a CSV file; or a file that describes a mesh");
 
@@ -62,7 +61,8 @@ export const advise = Command.make(
   Effect.fnUntraced(function* ({ log, ...args }) {
     const { readMeshFile } = yield* Effect.promise(() => import("../mesh/mesh-file.ts"));
     const mesh = yield* attemptRead(() => readMeshFile(log));
-    const folder = args.out ?? join("out", `advise-${basename(log, extname(log))}`);
+    const { defaultAdviceFolder } = yield* Effect.promise(() => import("../advice-folder.ts"));
+    const folder = args.out ?? (yield* attempt(() => defaultAdviceFolder(log)));
     yield* mesh === undefined ? adviseOnLog(log, folder, args) : adviseOnMesh(log, mesh, folder, args);
   }),
 ).pipe(Command.withDescription("Recommend a protocol and settings from a log of sensor readings"));
@@ -75,24 +75,27 @@ const adviseOnLog = Effect.fnUntraced(function* (log: string, folder: string, ty
   const { openLogQuestion, readLog } = yield* Effect.promise(() => import("../logs/index.ts"));
   const { adviseInFolder } = yield* Effect.promise(() => import("../logs/in-folder.ts"));
   const { log: notify } = progressLine();
-  const read = (args: Flags) => {
-    const source = { path: log, text: openLog(log), hints: toLogReadOptions(args), unit: args.unit, folder };
-    return { source, draft: readLog(source, args.nodes, notify) };
-  };
+  const { readAsking } = yield* Effect.promise(() => import("./column-prompts.ts"));
   // Reading the log counts against the time limit; prompts do not.
-  const startMs = performance.now();
-  const first = yield* attemptRead(() => read(typedArgs));
-  const readMs = performance.now() - startMs;
+  let readMs = 0;
+  const read = (args: Flags) => {
+    const startMs = performance.now();
+    const draft = readLog(
+      { path: log, text: openLog(log), hints: toLogReadOptions(args), unit: args.unit, folder },
+      notify,
+    );
+    readMs += performance.now() - startMs;
+    return draft;
+  };
+  const first = yield* readAsking(typedArgs, read, (args) => commandWith(programName(), ["advise", log], args));
   const prompts =
     (yield* TerminalCapabilities).canPrompt && (yield* Effect.promise(() => import("./advise-prompts.ts")));
-  const given = prompts ? { ...typedArgs, ...(yield* prompts.promptForMissing(typedArgs, first.draft)) } : typedArgs;
-  const promptedMs = performance.now();
+  const given = { ...first.flags, ...(prompts && (yield* prompts.promptForMissing(first.flags, first.result))) };
   const parsed = yield* parseFlags(given);
-  const question = yield* attemptRead(() => {
-    const { source, draft } = given.event === typedArgs.event ? first : read(given);
-    return openLogQuestion(source, draft, parsed, notify);
-  });
-  const timeS = parsed.timeS - (readMs + performance.now() - promptedMs) / 1000;
+  const question = yield* attemptRead(() =>
+    openLogQuestion(given.event === first.flags.event ? first.result : read(given), parsed, notify),
+  );
+  const timeS = parsed.timeS - readMs / 1000;
   const { isAnyRadio, prices } = parsed;
   beginSweepThread(); // the first stage uses one thread, so load the next meanwhile
   // Ctrl-C stops the search, but the partial result is still printed.
@@ -173,20 +176,10 @@ function withProgress<A>(
   ).pipe(Effect.ensuring(Effect.sync(line.clear)));
 }
 
-/** "mayMiss" → "--may-miss". */
-function flagName(name: string): string {
-  return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
-}
-
 /** Factor by which the suggested command raises the time limit. Our choice. */
 const TIME_FACTOR = 4;
 
 /** The command that repeats the question, prompted options included, with more time than `timeS`. */
 export function longerCommand(program: string, log: string, args: Flags, timeS: number): string {
-  const options = Object.entries({ ...args, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
-  const argv = options.flatMap(([name, value]) => {
-    if (value === undefined || value === false) return [];
-    return value === true ? [flagName(name)] : [flagName(name), String(value)];
-  });
-  return shellCommand(program, "advise", log, ...argv);
+  return commandWith(program, ["advise", log], { ...args, time: `${Math.ceil((TIME_FACTOR * timeS) / 60)} min` });
 }

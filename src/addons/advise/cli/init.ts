@@ -8,7 +8,7 @@ import { argument, json, textFlag } from "../../../cli/flags.ts";
 import { attemptRead } from "../../../cli/interruption.ts";
 import { writeNewFile } from "../../../cli/new-file.ts";
 import { jsonText, print, printToStderr, programName } from "../../../cli/terminal.ts";
-import { logOptions, toLogReadOptions } from "./log-options.ts";
+import { commandWith, logOptions, toLogReadOptions } from "./log-options.ts";
 import { moreFiles, recordingOptions, toRecordingHints } from "./recording-options.ts";
 
 const file = argument(
@@ -40,9 +40,13 @@ export const init = Command.make(
       const cause = `${file} contains no readings: it is ${mesh.kind}, with ${mesh.nodes.length} nodes.`;
       return yield* wrongInput(cause, `${shellCommand(programName(), "advise", file)} answers questions about a mesh.`);
     }
-    const hints = toLogReadOptions(logFlags);
-    const draft =
-      study ?? (yield* attemptRead(() => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints, unit })));
+    const { readAsking } = yield* Effect.promise(() => import("./column-prompts.ts"));
+    const readLog = readAsking(
+      logFlags,
+      (flags) => draftForLog(file, out, { alarm: parseAlarmOption(alarm), hints: toLogReadOptions(flags), unit }),
+      (flags) => commandWith(programName(), ["init", file], { alarm, unit, out, json, ...flags }),
+    );
+    const draft = study ?? (yield* readLog).result;
     if (out !== undefined) yield* writeNewFile(out, draft.scenario);
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);

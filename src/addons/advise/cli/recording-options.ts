@@ -6,6 +6,7 @@ import { argument, type FlagValues, textFlag } from "../../../cli/flags.ts";
 import { InputError } from "../../../run/input-error.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import type { RecordingHints } from "../../importers/api.ts";
+import { flagName } from "./log-options.ts";
 
 export const moreFiles = argument("more", "Further files or folders of recordings").pipe(Argument.variadic());
 
@@ -22,9 +23,7 @@ export const recordingOptions = {
 };
 
 const givenFlags = (flags: object): readonly string[] =>
-  Object.entries(flags).flatMap(([name, value]) =>
-    value === undefined ? [] : `--${name.replace(/[A-Z]/g, "-$&").toLowerCase()}`,
-  );
+  Object.entries(flags).flatMap(([name, value]) => (value === undefined ? [] : flagName(name)));
 
 /**
  * Converts the flags to hints; `undefined` if `logFlags` ask for a log of single readings.

@@ -4,7 +4,6 @@ import { normalizeDecimalCommas } from "../../../features/parse-amounts.ts";
 import { LogError } from "../../../input/log/log-error.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
-import type { SuggestedSettings } from "./suggest-settings.ts";
 
 /** The accepted syntax, for error messages. */
 export const ALARM_EXPECTED = 'a limit such as ">62 °C" or "<5 °C or >30 °C", or a change such as "10 °C in 15 min"';
@@ -68,18 +67,4 @@ export function checkAlarmFits(
       cause: `--alarm is in ${alarm.unit}, the log in ${unit}`,
       cure: `Give the alarm in ${unit}; or, if the log is in ${alarm.unit}, ${shellCommand("--unit", alarm.unit)}`,
     });
-}
-
-/** Adds a hysteresis to a limit, so that noise does not split its alarms. A rule on the rate of change has none. */
-export function withHysteresis(
-  rule: FreeSettings,
-  suggestion: SuggestedSettings,
-  unit: string | undefined,
-): FreeSettings {
-  if (rule.rate !== undefined) return rule;
-  const [below, above] = (rule.outside as readonly unknown[] | undefined) ?? [rule.below, rule.above];
-  const toNumber = (limit: unknown, otherwise: number) =>
-    limit === undefined ? otherwise : Number.parseFloat(String(limit));
-  const hysteresis = suggestion.hysteresisFor({ low: toNumber(below, -Infinity), high: toNumber(above, Infinity) });
-  return { ...rule, hysteresis: unit === undefined ? hysteresis : `${hysteresis} ${unit}` };
 }

@@ -4,29 +4,28 @@ import { relative, resolve, sep } from "node:path";
 import { withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
-import type { FreeSettings } from "../../../scenario/description.ts";
+import { summariseRecordings } from "../../../../models/sensor/reading-summary.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
 import {
-  detectLog,
-  detectTextLog,
+  type ColumnQuestion,
+  detectAnyLog,
+  diagnoseRows,
   formatLogSummary,
   type LogHints,
-  type PriorityColumn,
   summarizeLog,
 } from "../../importers/api.ts";
 import { findValueRange, type ValueRange } from "../../recordings/models/api.ts";
-import { checkAlarmFits, type ParsedAlarm, withHysteresis } from "./alarm-option.ts";
+import { checkAlarmFits, type ParsedAlarm } from "./alarm-option.ts";
 import { checkLogEncoding } from "./log-encoding.ts";
-import { draftTextScenario, renderNumericScenario, shortLogWarnings } from "./scenario-template.ts";
-import { suggestSettings } from "./suggest-settings.ts";
+import { draftTextScenario } from "./messages-template.ts";
+import { renderNumericScenario } from "./readings-template.ts";
+import { shortLogWarnings } from "./scenario-template.ts";
 
 export interface DraftOptions {
-  /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */
-  readonly readsAll?: (columns: readonly string[]) => boolean;
   readonly hints?: LogHints | undefined;
   /** The unit of the readings. */
   readonly unit: string | undefined;
-  /** Default: example limits that the log reaches. */
+  /** Without it, the scenario has no alarm. */
   readonly alarm?: ParsedAlarm | undefined;
   /** The folder that will hold the scenario. */
   readonly folder: string;
@@ -47,24 +46,20 @@ export interface ScenarioDraft {
   readonly isTextLog: boolean;
   /** The unit of the readings, if known. */
   readonly unit?: string | undefined;
-  /** For readings: adds a hysteresis that suits the log to the user's alarm rule. */
-  readonly completeAlarm?: (rule: FreeSettings) => FreeSettings;
   /** A summary of the log, then any warnings. */
   readonly sentences: readonly string[];
   /** One per node named in the log. */
   readonly ranges: readonly NodeRange[];
   /** Over the whole log; `undefined` for text logs. */
   readonly extremes?: ValueRange;
-  /** Text logs: a column that may mark events, if no event values were given. */
-  readonly priority?: PriorityColumn | undefined;
+  /** Log lines: which of their levels are alarms, if the user has not said so. */
+  readonly levelQuestion?: ColumnQuestion | undefined;
   /** Text logs: the text of each distinct message, as the file has it. */
   readonly texts?: readonly string[];
   /** Text logs: the seconds that a run with MiniLM needs, if the drafted run may be too short for its encoding. */
   readonly minilmRunS?: number | undefined;
   /** Text logs: a grace that covers the longest wait for MiniLM, if the drafted grace may not. */
   readonly minilmGraceS?: number | undefined;
-  /** Columns that may be separate sensors, of which only the first is read. */
-  readonly alike: readonly string[];
 }
 
 /**
@@ -81,33 +76,27 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
 function draftForContent(file: string, content: LogText, options: DraftOptions): ScenarioDraft {
   const fileName = baseName(file);
   const path = scenarioPath(options.folder, file);
-  const texts = detectTextLog(content, fileName, options.hints);
-  if (texts !== undefined) {
-    checkAlarmFits(options.alarm, { isTextLog: true }, fileName);
-    return { ...draftTextScenario(texts, path, options.comparesFilters), isTextLog: true, ranges: [], alike: [] };
+  const detected = detectAnyLog(content, fileName, options.hints ?? {});
+  const { alarm } = options;
+  if ("texts" in detected) {
+    checkAlarmFits(alarm, { isTextLog: true }, fileName);
+    return { ...draftTextScenario(detected, path, options.comparesFilters), isTextLog: true, ranges: [] };
   }
-  const detected = detectLog(content, fileName, options.hints);
   const { rows } = detected;
   const { nodes } = detected.recordings;
-  const isOneColumn = options.readsAll?.(detected.alikeValues) !== true;
-  const summary = summarizeLog(isOneColumn ? detected : { ...detected, alikeValues: [] });
-  const { alarm } = options;
+  const summary = summarizeLog(detected, diagnoseRows(detected));
   const unit = options.unit ?? usableUnit(detected.unit) ?? alarm?.unit;
   checkAlarmFits(alarm, { isTextLog: false, unit }, fileName);
-  const suggestion = suggestSettings(nodes.map(({ values }) => values));
-  const completeAlarm = (rule: FreeSettings) => withHysteresis(rule, suggestion, unit);
-  const text = renderNumericScenario(detected, path, suggestion, { unit, alarm: alarm && completeAlarm(alarm.rule) });
+  const readings = summariseRecordings(nodes.map(({ values }) => values));
   return {
-    text,
+    text: renderNumericScenario(detected, path, readings, { unit, alarm: alarm?.rule }),
     isTextLog: false,
     unit,
-    completeAlarm,
     sentences: [
       formatLogSummary(summary),
       ...summary.warnings.map((warning) => `Note: ${warning}`),
       ...(options.comparesFilters ? shortLogWarnings(detected) : []),
     ],
-    alike: detected.alikeValues,
     ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at].values]) })),
     extremes: findValueRange([rows.values]),
   };

@@ -6,17 +6,21 @@ import { count } from "../../../../models/base/number-format.ts";
 import { MAX_NEURAL_TEXTS } from "../../../../models/encoder/text-kinds.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
 import { canTrainOn } from "../../../features/train/index.ts";
+import { LogError } from "../../../input/log/log-error.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
+import { InputError } from "../../../run/input-error.ts";
 import { parseScenario } from "../../../scenario/load.ts";
 import { formatProblem } from "../../../scenario/problem.ts";
-import type { RecordingHints } from "../../importers/api.ts";
+import { OpenQuestionsError, type RecordingHints } from "../../importers/api.ts";
 import { OptionError } from "../logs/advice-options.ts";
-import { checkAlarmReached } from "./alarm-coverage.ts";
+import { unreachedAlarmWarning } from "./alarm-coverage.ts";
 import { type DraftOptions, draftScenario } from "./draft-scenario.ts";
+import { inspectTracks } from "./inspect-tracks.ts";
 import { openRecordings, summariseRecordings, summariseSplit, windowsOn } from "./open-recordings.ts";
 import { sampleMessageFrames, suggestRunLength } from "./signal-settings.ts";
 import { NO_SAMPLES_NOTE, renderSignalStudy } from "./signal-template.ts";
 import { distilledFlags, draftTextComparison, MINILM_FLAGS } from "./text-comparison.ts";
+import { formatYamlString } from "./yaml-text.ts";
 
 const UNNAMED_FILE = "scenario.yaml";
 const TOO_MANY_TEXTS_NOTE = `Note: MiniLM takes at most ${count(MAX_NEURAL_TEXTS)} different texts. To try it, draft a part of the log.`;
@@ -46,8 +50,10 @@ const formatLatenessWarning = (graceS: number): string =>
  */
 export function draftForLog(log: string, out: string | undefined, options: Omit<DraftOptions, "folder">): DraftResult {
   const folder = folderOf(out);
-  const draft = draftScenario(log, openLog(log), { ...options, folder, comparesFilters: true });
-  const { text, sentences, extremes, alike, texts = [], minilmRunS, minilmGraceS } = draft;
+  const draft = unlessTracks(log, () =>
+    draftScenario(log, openLog(log), { ...options, folder, comparesFilters: true }),
+  );
+  const { text, sentences, extremes, texts = [], minilmRunS, minilmGraceS } = draft;
   if (draft.isTextLog) {
     const scenario = text + draftTextComparison(text, out ?? UNNAMED_FILE);
     checkDraft(scenario, out);
@@ -68,11 +74,8 @@ export function draftForLog(log: string, out: string | undefined, options: Omit<
     return { scenario, file: out ?? null, notes: sentences, minilmFlags, ...lateness, ...distilled };
   }
   checkDraft(text, out);
-  const unreached = extremes && checkAlarmReached(options.alarm?.rule, extremes);
-  const remedy =
-    alike.length > 1 ? "Read all columns with --value all, or give" : "Check the columns that are read, or give";
-  const warning = `Warning: The readings never reach your alarm limit: ${unreached?.words}. So no run shows whether it would be missed. ${remedy} a limit that they cross.`;
-  return { scenario: text, file: out ?? null, notes: unreached === undefined ? sentences : [...sentences, warning] };
+  const warning = unreachedAlarmWarning(options.alarm?.rule, extremes);
+  return { scenario: text, file: out ?? null, notes: warning === undefined ? sentences : [...sentences, warning] };
 }
 
 /**
@@ -105,6 +108,19 @@ export function draftForRecordings(
     file: out ?? null,
     notes: [summary, ...opened.notes, summariseSplit(opened), ...warnings].map(printable),
   };
+}
+
+/** Names a file of tracks that is no log, and the setting that takes it. */
+function unlessTracks<Draft>(file: string, draft: () => Draft): Draft {
+  try {
+    return draft();
+  } catch (error) {
+    if (!(error instanceof LogError) || error instanceof OpenQuestionsError || !inspectTracks(file, false)) throw error;
+    throw new InputError(
+      `${printable(file)} contains no readings: it holds the tracks of moving nodes.`,
+      `Name it in a scenario: nodes: { mobility: { kind: file, path: ${formatYamlString(file)} } }`,
+    );
+  }
 }
 
 const folderOf = (out: string | undefined): string => (out === undefined ? process.cwd() : dirname(resolve(out)));

@@ -2,11 +2,9 @@
 
 import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { count, formatCountOf } from "../../../../models/base/number-format.ts";
-import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
-import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
 import { type Answer, createAnswer, listing } from "../../../../reports/answer/answer.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
 import { formatMessageSummary } from "../../../features/log-summary/index.ts";
@@ -14,15 +12,18 @@ import { openLog } from "../../../platform/node/open-log.ts";
 import { inputErrorLines } from "../../../run/input-error.ts";
 import { formatFigure } from "../../../run/text/text-format.ts";
 import {
-  detectLog,
-  detectTextLog,
+  type ColumnQuestion,
+  detectAnyLog,
+  diagnoseRows,
   formatAlarmPrompt,
   formatLogSummary,
   formatLogTime,
+  formatQuestion,
   formatValueColumns,
   inspectTextLog,
   type LogHints,
   type LogSummary,
+  OpenQuestionsError,
   summarizeLog,
   type TextLogInspection,
   timeKind,
@@ -38,7 +39,6 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
   readonly data: Summary;
   readonly answer: Answer;
   readonly warnings: readonly string[];
-  readonly isValueGuessed?: boolean | undefined;
 }
 
 /**
@@ -47,23 +47,19 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
  */
 export function inspectLogText(log: LogText, fileName: string, hints: LogHints): Inspection {
   const ofEncoding = checkLogEncoding(log, fileName);
-  const texts = withEncodingRemedy(ofEncoding, () => detectTextLog(log, fileName, hints));
-  if (texts !== undefined) {
-    const gaps = findGaps(texts.recordings, Number.POSITIVE_INFINITY);
-    const warnings = traceWarnings({ ...texts, gaps, traces: [], noun: "message" });
-    const data = { ...inspectTextLog(texts), ...diagnosticFields([...ofEncoding, ...warnings]) };
+  const detected = withEncodingRemedy(ofEncoding, () => detectAnyLog(log, fileName, hints));
+  if ("texts" in detected) {
+    const gaps = findGaps(detected.recordings, Number.POSITIVE_INFINITY);
+    const warnings = traceWarnings({ ...detected, gaps, traces: [], noun: "message" });
+    const data = { ...inspectTextLog(detected), ...diagnosticFields([...ofEncoding, ...warnings]) };
     return {
       data,
-      answer: textLogAnswer(data, texts.offer && formatAlarmPrompt(texts.offer)),
+      answer: textLogAnswer(data, formatAlarmPrompt(detected)),
       warnings: data.warnings,
     };
   }
-  const detected = withEncodingRemedy(ofEncoding, () => detectLog(log, fileName, hints));
-  const { rows, recordings } = detected;
-  const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
-  const warnings = traceWarnings({ fileName, rows, recordings, gaps, listed: undefined, traces: [], noun: "reading" });
-  const data = summarizeLog(detected, [...ofEncoding, ...warnings]);
-  return { data, answer: numericLogAnswer(data), warnings: data.warnings, isValueGuessed: detected.isValueGuessed };
+  const data = summarizeLog(detected, [...ofEncoding, ...diagnoseRows(detected)]);
+  return { data, answer: numericLogAnswer(data), warnings: data.warnings };
 }
 
 /**
@@ -97,7 +93,23 @@ export function inspectFile(file: string, hints: LogHints): Inspection<unknown> 
 }
 
 function inspectLogOrMesh(file: string, hints: LogHints): Inspection<object> {
-  return inspectMesh(file, parseMeshFile) ?? inspectLogText(openLog(file), baseName(file), hints);
+  try {
+    return inspectMesh(file, parseMeshFile) ?? inspectLogText(openLog(file), baseName(file), hints);
+  } catch (error) {
+    if (error instanceof OpenQuestionsError) return inspectOpenLog(file, error.questions);
+    throw error;
+  }
+}
+
+/** Lists what is needed to read a log, in the form that recordings use. */
+function inspectOpenLog(path: string, questions: readonly ColumnQuestion[]): Inspection<object> {
+  const file = baseName(path);
+  const fields = diagnosticFields(checkLogEncoding(openLog(path), file));
+  const undecided = questions.map(({ flag, text, choices }) => ({ flag: `--${flag}`, message: text, choices }));
+  const lines = questions.flatMap((question) => formatQuestion(question).split("\n"));
+  const headline = [`${printable(file)} can be read in several ways. Repeat the command with your answers.`];
+  const answer = createAnswer({ headline, sections: [listing("undecided", "", lines)] });
+  return { data: { file, undecided, ...fields }, answer, warnings: fields.warnings };
 }
 
 function inspectMesh(file: string, parse: typeof parseMeshFile): Inspection<object> | undefined {
@@ -141,15 +153,14 @@ function numericLogAnswer(log: LogSummary): Answer {
   });
 }
 
-function textLogAnswer(log: TextLogInspection, alarmPrompt: string | undefined): Answer {
+function textLogAnswer(log: TextLogInspection, alarmPrompt: string): Answer {
   const { columns, eventValues } = log;
   const values = eventValues === null ? "" : ` = ${eventValues.join(", ")}`;
-  const noEvents = `no column, such as event, holds the topic of a text, so missed events are not known; to name the alarms' texts, add ${shellCommand("--event", `${columns.text}=TEXT`)}`;
   return inspectionAnswer(formatMessageSummary(log), {
     time: columns.timestamp,
     text: columns.text,
     nodes: columns.node ?? "not distinguished; name their column with --node COLUMN",
-    events: columns.event !== undefined ? columns.event + values : (alarmPrompt ?? noEvents),
+    events: columns.event !== undefined ? columns.event + values : alarmPrompt,
     notes: log.notes,
   });
 }

@@ -7,7 +7,6 @@ import { type Column, createAnswer, type Row, type Table } from "../../../../rep
 import { AmbiguousSetError, type LogHints, type RecordingHints } from "../../importers/api.ts";
 import { type Inspection, inspectFile } from "./inspect-log.ts";
 import {
-  inspectIfLog,
   type OpenedRecordings,
   openRecordings,
   summariseRecordings,
@@ -34,11 +33,7 @@ export function inspectFiles(
     if (error instanceof AmbiguousSetError) return inspectAmbiguousSet(error);
     throw error;
   }
-  if (opened === undefined) return inspectFile(sources[0], hints);
-  const inspection = inspectRecordings(opened);
-  // Programs read these fields of any table that is also a log.
-  const asLog = sources.length === 1 ? inspectIfLog(sources[0]) : undefined;
-  return { ...inspection, data: { ...asLog?.data, ...inspection.data } };
+  return opened === undefined ? inspectFile(sources[0], hints) : inspectRecordings(opened);
 }
 
 /** Lists what is known without the missing flags. */

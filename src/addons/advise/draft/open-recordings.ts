@@ -10,9 +10,14 @@ import { openScenarioText } from "../../../platform/node/scenario-file.ts";
 import { InputError, inputErrorLines } from "../../../run/input-error.ts";
 import { buildSensor } from "../../../run/setup/sensor.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
-import { describeRecordings, type RecordingHints, type RecordingsDescription } from "../../importers/api.ts";
+import {
+  describeRecordings,
+  detectAnyLog,
+  OpenQuestionsError,
+  type RecordingHints,
+  type RecordingsDescription,
+} from "../../importers/api.ts";
 import { scenarioPath } from "./draft-scenario.ts";
-import { type Inspection, inspectLogText } from "./inspect-log.ts";
 import { suggestWindow, type WindowSettings } from "./signal-settings.ts";
 import { renderSignalSensor } from "./signal-template.ts";
 
@@ -59,7 +64,7 @@ export function openRecordings(
   } catch (error) {
     // A log that merely has a column of states stays a log.
     const isGuess = sources.length === 1 && Object.values(hints).every((hint) => hint === undefined);
-    if (isGuess && error instanceof InputError && inspectIfLog(sources[0]) !== undefined) return undefined;
+    if (isGuess && error instanceof InputError && isLog(sources[0])) return undefined;
     throw error;
   }
   const name = `${basename(resolve(sources[0]))}${sources.length > 1 ? ` and ${sources.length - 1} more` : ""}`;
@@ -75,13 +80,14 @@ export function openRecordings(
   return { ...described, notes, name, window, ...countWindows(sensor), diagnostics: sensor.diagnostics, yaml };
 }
 
-/** What `inspect` finds in a source as a log of single readings; `undefined` if it is none. */
-export function inspectIfLog(source: string): Inspection | undefined {
+/** Whether a source can be read as a log, if need be after some questions. */
+function isLog(source: string): boolean {
   try {
-    return inspectLogText(openLog(source), basename(source), {});
+    detectAnyLog(openLog(source), basename(source), {});
+    return true;
   } catch (error) {
     if (inputErrorLines(error) === undefined) throw error;
-    return undefined;
+    return error instanceof OpenQuestionsError;
   }
 }
 

@@ -63,13 +63,12 @@ export function renderSignalStudy(draft: SignalDraft): string {
   return `# ${printable(summary)}
 # Adjust the values to your deployment; "resonance list windows" and "resonance list trained" show all settings.
 title: ${formatYamlString(`Samples, features, labels or vectors for ${printable(name)}`)}
-seed: "1"
 duration: ${durationS} s # each node replays ${replayed}
 warmup: ${warmupS} s
 
 # The recordings say nothing about the network: replace these examples with yours. The radio can change the winner.
-nodes: { count: 2, gateways: 1, board: nrf52840, placement: { kind: grid, spacing: 5 m } }
-radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s }${queue} }
+nodes: { count: 2, board: nrf52840, placement: { kind: grid, spacing: 5 m } }
+radio: { kind: ieee802154, listening: sleepy-leaf${queue} }
 channel: { environment: office }
 battery: cr2032
 

@@ -51,7 +51,7 @@ export function draftTextComparison(site: string, file: string): string {
     : "";
   const { sensor } = opened.scenario.settings;
   // The site queues all datagrams of a burst, so MQTT gets its largest queue.
-  const mqtt = "payload: compact, queueMessages: 65535";
+  const mqtt = "queueMessages: 65535";
   const urgentLine =
     sensor.kind === "text" && sensor.eventValues !== undefined
       ? `  mqtt-urgent: { kind: mqtt, only: urgent, ${mqtt} } # by priority: sends only the eventValues and their all-clears\n`

@@ -8,24 +8,16 @@ import type { PowerPlan } from "./power-plan.ts";
 /** A phrase and its flag: "8 nodes", "--nodes". */
 export type Assumption = readonly [words: string, flag: string];
 
-/**
- * Lists the applied defaults.
- * @param alike columns that may be separate sensors, of which all nodes read the first
- */
+/** Lists the applied defaults. */
 export function listAssumptions(
   { world, nodes, power }: { readonly world: FreeSettings; readonly nodes: number; readonly power: PowerPlan },
   deployment: Deployment,
-  alike: readonly string[],
 ): readonly Assumption[] {
   const { placement, board } = world.nodes as FreeSettings;
-  const alarm = alarmSummary(world.audience as FreeSettings);
   const { spacing } = placement as FreeSettings;
   const { capacity } = world.battery as FreeSettings;
   const assumed: Assumption[] = [];
-  if (deployment.alarm === undefined && alarm !== undefined) assumed.push([alarm, "--alarm"]);
   if (deployment.nodes === undefined) assumed.push([`${nodes} nodes`, "--nodes"]);
-  if (alike.length > 1)
-    assumed.push([`all nodes replay the column ${printable(alike[0])}`, "--value all: each column is a node"]);
   if (deployment.sockets === undefined && power.kind === "mains") assumed.push(["mains-powered relays", "--sockets"]);
   if (deployment.areaM === undefined) assumed.push([`${spacing} apart`, "--area"]);
   const { environment } = (world.channel ?? {}) as FreeSettings;
@@ -39,25 +31,6 @@ export function listAssumptions(
 export function assumedLines(assumed: readonly Assumption[], form: "with flags" | "without flags"): readonly string[] {
   const phrases = assumed.map(([words, flag]) => (form === "with flags" ? `${words} (${flag})` : words));
   return phrases.length === 0 ? [] : [`Assumed: ${phrases.join(", ")}.`];
-}
-
-/** Per-node alarm limits listed individually. */
-const MAX_LISTED = 3;
-
-/** "alarm above 62 °C", "alarm above −9 (freezer), above 83 (boiler)"; `undefined` where there is none. */
-function alarmSummary({ alarm, perNode }: FreeSettings): string | undefined {
-  if (alarm !== undefined) return `alarm ${limitText(alarm as FreeSettings)}`;
-  const nodeLimits = ((perNode ?? []) as readonly FreeSettings[]).filter((limits) => limits.alarm !== undefined);
-  if (nodeLimits.length === 0) return undefined;
-  if (nodeLimits.length > MAX_LISTED) return `an alarm limit for each of ${nodeLimits.length} nodes`;
-  return `alarm ${nodeLimits.map((limits) => `${limitText(limits.alarm as FreeSettings)} for ${limits.node}`).join(" and ")}`;
-}
-
-/** "outside 84.2 … 100". */
-function limitText({ example: _example, hysteresis: _hysteresis, ...alarm }: FreeSettings): string {
-  return Object.entries(alarm)
-    .map(([side, limit]) => `${side} ${Array.isArray(limit) ? limit.join(" … ") : limit}`)
-    .join(" ");
 }
 
 /** The display name for a scenario's board key. Unknown keys are returned as they are. */

@@ -48,18 +48,7 @@ export function applyDeployment(drafted: FreeSettings, deployment: Deployment, c
     battery: Object.hasOwn(builtInCatalogues.batteries, battery)
       ? { kind: battery }
       : { kind: "linear", capacity: battery },
-    ...(alarm && { audience: withAlarm(drafted.audience as FreeSettings, alarm) }),
-  };
-}
-
-/** Replaces per-node alarms by a single rule. */
-function withAlarm({ perNode, ...audience }: FreeSettings, alarm: FreeSettings): FreeSettings {
-  const withoutAlarms = ((perNode ?? []) as readonly FreeSettings[]).map(({ alarm: _alarm, ...others }) => others);
-  const remaining = withoutAlarms.filter((limits) => Object.keys(limits).length > 1);
-  return {
-    ...audience,
-    alarm,
-    ...(remaining.length > 0 && { perNode: remaining }),
+    ...(alarm && { audience: { ...(drafted.audience as FreeSettings), alarm } }),
   };
 }
 

@@ -15,7 +15,7 @@ import { boardCaveats } from "./assumptions.ts";
 import type { AdviceResult } from "./index.ts";
 import { isWithin, partsLengthUs, relativeActivity } from "./log-parts.ts";
 import { findLossyThreshold, lossyThresholdText } from "./lossy-threshold.ts";
-import type { AdviceQuestion } from "./question.ts";
+import { type AdviceQuestion, namesNoAlarm } from "./question.ts";
 import { armLifetime } from "./radios/lifetime.ts";
 import type { Readings } from "./readings.ts";
 import { thresholdParameter } from "./search-space.ts";
@@ -24,20 +24,20 @@ import { crossValidatedMisses, MIN_ALARMS } from "./thresholds.ts";
 
 const NO_EVENTS_NOTE =
   "The log marks no events, so the cost of suppression is not known and every message should be sent. Name the event column with --event.";
-const EXAMPLE_ALARMS_NOTE =
-  "The alarm limits are examples derived from the log; missed alarms are meaningful only with your own limits.";
+const NO_ALARM_NOTE =
+  "No alarm is named, so the filters suppress only noise. To try coarser ones, give a limit with --alarm.";
 
 /** Lists the notes, most important first: a terminal shows only those that fit one screen. */
 export function adviceHints(advice: AdviceResult): readonly string[] {
-  const { question, study, selected, broken } = advice;
+  const { question, selected, broken } = advice;
   const { readings, world, mayMiss } = question;
   const namedSeries = readings.series.flatMap(({ name, timesUs }) => (name === undefined ? [] : [{ name, timesUs }]));
   const lossy = findLossyThreshold(advice);
   return [
     ...(question.isWithoutEvents ? [NO_EVENTS_NOTE] : []),
+    ...(namesNoAlarm(question) ? [NO_ALARM_NOTE] : []),
     ...(question.traffic ?? []),
     ...describeSilentNodes(namedSeries).map((note) => `${note}.`),
-    ...(study.hasExampleAlarms ? [EXAMPLE_ALARMS_NOTE] : []),
     ...validationNotes(advice),
     ...sensitivityNotes(advice, false),
     ...boardCaveats([world]).slice(0, 1),
@@ -66,13 +66,14 @@ function filteringNotes({ conclusion }: AdviceResult): readonly string[] {
 /** How well the log's alarms generalise. */
 function validationNotes({ question, best, adviceFor, isUnconfirmed }: AdviceResult): readonly string[] {
   const { holdoutFromUs, readings, signal, mayMiss, isWithoutEvents } = question;
-  if (isWithoutEvents) return [];
+  if (isWithoutEvents || namesNoAlarm(question)) return [];
   if (holdoutFromUs !== undefined) {
     const validated = isUnconfirmed ? "are not yet validated" : "validated";
     return [`Settings were tuned on the first half of the log and ${validated} on the second.`];
   }
   const alarms = readings.alarms.length;
-  if (alarms === 0) return ["The log has no alarm, so the miss rate is not known."];
+  if (alarms === 0)
+    return ["The log never reaches the alarm, so the miss rate is not known, and the filters suppress only noise."];
   if (alarms === 1) return ["The log has a single alarm, so the miss rate may not generalise."];
   const [first] = best;
   const delta = first && adviceFor(first).delta;

@@ -6,12 +6,11 @@
 import { parse } from "yaml";
 import { sumBy } from "../../../../models/base/sums.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
-import { printable } from "../../../../reports/terminal-text.ts";
 import { ScenarioError } from "../../../platform/node/load-scenario.ts";
 import type { FaultImpactReport } from "../../../run/common-faults/fault-impact.ts";
 import { completedRuns } from "../../../study/study.ts";
 import type { LogHints } from "../../importers/api.ts";
-import { constantAlarmWarning, substituteAlarmNote } from "../draft/alarm-coverage.ts";
+import { constantAlarmWarning, unreachedAlarmWarning } from "../draft/alarm-coverage.ts";
 import { checkAlarmFits } from "../draft/alarm-option.ts";
 import { draftScenario, type ScenarioDraft } from "../draft/draft-scenario.ts";
 import { OptionError, type ParsedOptions, problemSentences } from "./advice-options.ts";
@@ -37,51 +36,33 @@ export interface LogSource {
   readonly folder: string;
 }
 
-/** Fewer columns could be several sensors of one node. Our choice. */
-const NUMBERED_MIN = 3;
-
-/** Explains why each column is read as a node; `undefined` if only the first is read. */
-function columnsAsNodesNote(alike: readonly string[], nodes: number | undefined): string | undefined {
-  if (alike.length > 1 && alike.length === nodes)
-    return `${nodes} nodes, and as many columns of readings: each column is read as a node.`;
-  const names = new Set(alike.map((name) => name.replace(/\d+/g, "#")));
-  if (nodes !== undefined || alike.length < NUMBERED_MIN || names.size !== 1) return undefined;
-  return `${alike.length} columns that differ by a number, such as ${printable(alike[0])}: each column is read as a node.`;
-}
-
 /**
  * Drafts a scenario for a log, and reports how the log was parsed.
- * @param nodes the user's node count, if given
- * @throws {SettingError} if the file is not a log
+ * @throws {SettingError} if the file is not a log, or leaves questions open
  */
-export function readLog({ path, text, hints, unit, folder }: LogSource, nodes: number | undefined, notify: Notify) {
-  const readsAll = (alike: readonly string[]) => columnsAsNodesNote(alike, nodes) !== undefined;
-  const draft = draftScenario(path, text, { hints, unit, folder, readsAll });
+export function readLog({ path, text, hints, unit, folder }: LogSource, notify: Notify): ScenarioDraft {
+  const draft = draftScenario(path, text, { hints, unit, folder });
   draft.sentences.forEach(notify);
   return draft;
 }
 
 /**
- * Reconciles the user's options with a log, and reports any adjustments.
- * @param first the result of {@link readLog}
+ * Joins the user's options to a log, and warns of an alarm that the log does not test.
+ * @param draft the result of {@link readLog}
  * @throws {SettingError} if they contradict each other
  */
 export function openLogQuestion(
-  log: LogSource,
-  first: ScenarioDraft,
+  draft: ScenarioDraft,
   { alarm, deployment, mayMiss }: ParsedOptions,
   notify: Notify,
 ): LogQuestion {
-  const rereading = columnsAsNodesNote(first.alike, deployment.nodes);
-  if (rereading !== undefined) notify(rereading);
-  const allColumns = { ...log, hints: { ...log.hints, value: "all" } };
-  const draft = rereading === undefined ? first : readLog(allColumns, deployment.nodes, notify);
   checkAlarmFits(alarm, draft, "the log");
-  const substitute = substituteAlarmNote(draft, alarm);
-  const rule = substitute === undefined ? deployment.alarm : undefined;
-  for (const note of [substitute, constantAlarmWarning(rule, draft.ranges)]) if (note !== undefined) notify(note);
-  const completed = rule && draft.completeAlarm?.(rule);
-  return { deployment: { ...deployment, alarm: completed }, mayMiss, drafted: parse(draft.text), alike: draft.alike };
+  const warnings = [
+    unreachedAlarmWarning(alarm?.rule, draft.extremes),
+    constantAlarmWarning(alarm?.rule, draft.ranges),
+  ];
+  for (const warning of warnings) if (warning !== undefined) notify(warning);
+  return { deployment, mayMiss, drafted: parse(draft.text) };
 }
 
 /**
@@ -152,12 +133,12 @@ export function recommendProtocol(
 }
 
 async function computeAdvice(
-  { drafted, deployment, mayMiss, alike }: LogQuestion,
+  { drafted, deployment, mayMiss }: LogQuestion,
   runner: StageRunner,
   { onFirst, onSoFar }: InterimListeners<AdviceResult>,
 ): Promise<AdviceResult> {
   const question = buildQuestion(drafted, deployment, runner.scenarioPath("judge"), mayMiss);
-  const assumed = listAssumptions(question, deployment, alike);
+  const assumed = listAssumptions(question, deployment);
   // A planned network often leaves the relays' power supply open, so both cases are covered.
   const isPowerOpen = deployment.sockets === undefined && question.power.kind === "mains";
   const pending = { onBatteries: isPowerOpen ? "unknown" : undefined, variations: [], isInterim: true } as const;

@@ -1,6 +1,7 @@
 /** The problem to solve for a log: its network and the settings that protocols can tune. */
 
 import { STEPS_FOR_EQUAL } from "../../../../models/base/encoder.ts";
+import { coveringRange, summariseRecordings } from "../../../../models/sensor/reading-summary.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
@@ -10,8 +11,6 @@ import { SetupError } from "../../../run/setup/setup-error.ts";
 import { dimensionsFor } from "../../../scenario/defaults/deadband-threshold.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
-import { findValueRange } from "../../recordings/models/api.ts";
-import type { ScenarioDraft } from "../draft/draft-scenario.ts";
 import { boardName } from "./assumptions.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
 import {
@@ -30,7 +29,7 @@ import { analyzeTexts, type LogAnalysis } from "./text-question.ts";
 import { holdoutStartUs, signalStats } from "./thresholds.ts";
 
 /** The user's options, reconciled with the log. */
-export interface LogQuestion extends Pick<ScenarioDraft, "alike">, Pick<AdviceQuestion, "mayMiss"> {
+export interface LogQuestion extends Pick<AdviceQuestion, "mayMiss"> {
   /** A scenario for the log, as written. */
   readonly drafted: FreeSettings;
   readonly deployment: Deployment;
@@ -57,8 +56,6 @@ export interface AdviceQuestion extends LogAnalysis {
 
 /** Seed for validating the scenario and for the search. Confirmation uses other seeds. */
 export const SEARCH_SEED = "first look";
-/** Margin on either side of the encoder's range, as a share of the log's span. Our choice. */
-const RANGE_MARGIN = 0.1;
 /** The default for texts; it needs no download. */
 const TEXT_ENCODER = { kind: "letter-grams" };
 /** The encoder's default size, and its largest. */
@@ -66,7 +63,7 @@ const DIMENSIONS = { usual: 384, max: 65_536 };
 
 /**
  * Validates the scenario and analyses the log.
- * @param drafted scenario for the log; its protocols, encoder and duration are ignored
+ * @param drafted scenario for the log; its protocols and duration are ignored
  * @param file its future path, to which file names are relative
  * @throws {ScenarioError}
  */
@@ -83,7 +80,7 @@ export function buildQuestion(
 }
 
 function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): AdviceQuestion {
-  const { protocols: _protocols, compare: _compare, warmup: _warmup, duration: _duration, encoder, ...draft } = drafted;
+  const { protocols: _protocols, compare: _compare, duration: _duration, ...draft } = drafted;
   const request = { file, seed: SEARCH_SEED, set: [] };
   const count = deployment.nodes ?? nodeCount(openDraft(draft, request));
   const deployed = applyDeployment(draft, deployment, count);
@@ -122,16 +119,21 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const readings = loadReadings(opened, request);
   const signal = signalStats(readings);
   const holdoutFromUs = holdoutStartUs(readings);
-  const range = encoderRange(readings);
+  const range = coveringRange([summariseRecordings(readings.series.map(({ values }) => values))]);
   const dimensions = resolvingDimensions(readings, range);
   const { protocols, choices } = buildSearchSpace(readings, {
     ...{ signal, mayMiss, sensorUnit, range, dimensions },
     isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm].startUs < holdoutFromUs,
   });
   const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
-  const ranged = { ...(encoder as FreeSettings), range: range.map(inUnit), dimensions };
+  const ranged = { kind: "level-hdc", range: range.map(inUnit), dimensions };
   const ranked = { ...world, encoder: ranged, verdict: rankingSettings(mayMiss) };
   return { ...common, world: ranked, protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs };
+}
+
+/** Whether a log of readings comes without an alarm, so that the answer has no word on one. */
+export function namesNoAlarm({ isTextLog, readings }: AdviceQuestion): boolean {
+  return !isTextLog && readings.series.every(({ alarm }) => alarm === undefined);
 }
 
 /** The same question with another power plan. */
@@ -148,18 +150,6 @@ function openDraft(world: FreeSettings, request: Request): OpenedScenario {
 /** The scenario's node count, or else the number of sensors in its log. */
 function nodeCount({ scenario: { settings }, text }: OpenedScenario): number {
   return settings.nodes.count ?? buildSensor(settings.sensor, text).nodeNames?.length ?? 1;
-}
-
-/** Covers all readings and alarm limits, with a margin. */
-function encoderRange({ series }: Readings): readonly [number, number] {
-  const limits = series.flatMap(({ alarm }) =>
-    [alarm?.above, alarm?.below, ...(alarm?.outside ?? [])].filter((limit) => limit !== undefined),
-  );
-  const { min, max } = findValueRange(series.map(({ values }) => values));
-  const low = Math.min(min, ...limits);
-  const high = Math.max(max, ...limits);
-  const margin = (high - low || Math.abs(high) || 1) * RANGE_MARGIN;
-  return [Number((low - margin).toPrecision(4)), Number((high + margin).toPrecision(4))];
 }
 
 /** The encoder's usual size, or more if a filter at the smallest tolerance needs that. */

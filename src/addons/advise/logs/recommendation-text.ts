@@ -13,7 +13,7 @@ import type { ArmSummary } from "../../../views/protocols/arm-summary.ts";
 import { CONGESTED, costClause, formatCostRange, missedClause, STALE_S } from "../../../views/protocols/metric-text.ts";
 import { type AdviceEvaluation, MIN_SEEDS } from "./evaluation.ts";
 import type { AdviceResult } from "./index.ts";
-import type { AdviceQuestion } from "./question.ts";
+import { type AdviceQuestion, namesNoAlarm } from "./question.ts";
 import { type AdvisedSettings, completedSeeds, type Recommendation } from "./recommendation.ts";
 import { bestByMedianNode, bestInWorstCase, isTie, recommendedSummaries, tiedProtocols } from "./tie-breaking.ts";
 
@@ -33,7 +33,7 @@ export function formatHeadline(recommendation: Recommendation, question: AdviceQ
   const { selected, decision, metric, study, best, unable } = recommendation;
   const start = interimPrefix(missing, study);
   if (selected === undefined) return `${start}There are no results yet.`;
-  const results = `${costClause(selected, metric)}, and ${missedClause(selected)}`;
+  const results = costClause(selected, metric) + (namesNoAlarm(question) ? "" : `, and ${missedClause(selected)}`);
   const tied = isTie(recommendation) ? tieText(recommendation, question) : undefined;
   const summaryOf = (id: string) => best.find(({ arm }) => arm.id === id)!;
   const lead = leadSentences(decision, ({ id }) => summaryOf(id).label, study);

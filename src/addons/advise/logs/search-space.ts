@@ -73,13 +73,7 @@ export function otherParameters(protocols: readonly string[], periodUs = 0): rea
 }
 
 /** Send-on-delta protocols. */
-const DEADBANDS = {
-  "mqtt-deadband": { payload: "compact" },
-  "mqtt-sn": { payload: "compact" },
-  coap: { payload: "compact" },
-  deadband: {},
-  prediction: {},
-} as const;
+const DEADBANDS = ["mqtt-deadband", "mqtt-sn", "coap", "deadband", "prediction"];
 
 export function buildSearchSpace(readings: Readings, options: SpaceOptions): AdviceSpace {
   const { signal, mayMiss, isForTuning, sensorUnit, range, dimensions } = options;
@@ -89,7 +83,7 @@ export function buildSearchSpace(readings: Readings, options: SpaceOptions): Adv
   };
   const exactTrials = tryThresholds(readings, signal);
   const inUnit = (delta: number) => (sensorUnit === undefined ? delta : `${delta} ${sensorUnit}`);
-  const deadbands = Object.keys(DEADBANDS).map((name) => parameterOf(`protocols.${name}.delta`, exactTrials, inUnit));
+  const deadbands = DEADBANDS.map((name) => parameterOf(`protocols.${name}.delta`, exactTrials, inUnit));
   // Resonance reports the nearest encoder level (`models/encoder/level-hdc.ts`), so the same threshold detects less than a deadband does.
   const [low, high] = range;
   const step = (high - low) / (dimensions / 2);
@@ -98,8 +92,8 @@ export function buildSearchSpace(readings: Readings, options: SpaceOptions): Adv
   const resonanceThreshold = parameterOf("protocols.resonance.threshold", quantizedTrials, toShare);
   const [delta] = deadbands[0].values;
   const protocols = {
-    mqtt: { payload: "compact" },
-    ...Object.fromEntries(Object.entries(DEADBANDS).map(([name, settings]) => [name, { delta, ...settings }])),
+    mqtt: {},
+    ...Object.fromEntries(DEADBANDS.map((name) => [name, { delta }])),
     resonance: { threshold: resonanceThreshold.values[0], route: "tree" },
   };
   return {

@@ -146,8 +146,8 @@ const THRESHOLD_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 const FINER_SHARES = [0.01, 0.02, 0.05];
 /** The packing for each form of an encoder that is not ternary. As float32, 384 components would exceed the IPv6 MTU of a mesh. */
 const PACKINGS: { readonly [form: string]: string } = { binary: "binary", steps: "i8", float: "i8" };
-/** Texts are sent verbatim. */
-const VERBATIM = { payload: "compact" };
+/** By default, texts are sent verbatim. */
+const VERBATIM = {};
 /** One number per text, as in a hand-made codebook. */
 const CODED = { payload: "code" };
 /** Protocols that use codes if possible. MQTT keeps full texts, as in most deployments, to show what suppression alone saves. */

@@ -79,7 +79,9 @@ export function safeThresholds(
   const withinMargin = passing.filter(({ delta }) => delta <= alarmMargin / 2);
   const safe = withinMargin.length > 0 ? withinMargin : passing.slice(0, Math.max(1, passing.length - 1));
   const aboveNoise = safe.filter(({ delta }) => delta >= noise);
-  return aboveNoise.length > 0 ? aboveNoise : safe.slice(-1);
+  if (aboveNoise.length === 0) return safe.slice(-1);
+  // Without alarms, nothing shows what a coarser threshold would lose.
+  return trials[0].detected.length === 0 ? aboveNoise.slice(0, 1) : aboveNoise;
 }
 
 /** Share of the non-alarm readings that count as normal. Our choice. */

@@ -12,7 +12,7 @@ import { formatSeeds } from "../../../views/protocols/metric-text.ts";
 import { formatYears } from "../../../views/protocols/primary-metric.ts";
 import type { QuestionAndAnswer, StudyAdvice } from "../../../views/study/advice.ts";
 import type { MeshAnalysis } from "./index.ts";
-import { ARMS, EXAMPLE_ALARM_NOTE } from "./mesh-scenario.ts";
+import { ARMS } from "./mesh-scenario.ts";
 import {
   type Change,
   type Configuration,
@@ -33,7 +33,7 @@ export interface MeshFindings extends SweepFindings {
 }
 
 export const ANSWERS_FILE = "answers.txt";
-/** Below this PDR, most one-hour alarms are missed at a reading every 15 min. Our choice. */
+/** A node with a lower PDR is named. Our choice. */
 const LOW_PDR = 0.7;
 
 /**
@@ -66,14 +66,10 @@ export function simulationAnswer(
   const figures = [{ title: "All answers, with all names", path: join(folder, ANSWERS_FILE) }];
   if (findings === undefined) return createAnswer({ headline: [whyNotSimulated(analysis)], figures });
   const rows = findings.configurations.map((configuration) => {
-    const cells = [
-      percent(configuration.pdr),
-      percent(configuration.channelLoad),
-      `${count(configuration.missed)} of ${count(configuration.alarms)}`,
-    ];
+    const cells = [percent(configuration.pdr), percent(configuration.channelLoad)];
     return [describe(configuration, analysis), ...cells, count(configuration.seeds)] as const;
   });
-  const head = ["configuration", "PDR", "channel load", "missed alarms", "seeds"] as const;
+  const head = ["configuration", "PDR", "channel load", "seeds"] as const;
   const unanswered = unansweredQuestions(analysis, findings);
   const report = shellCommand(program, "report", folder);
   return createAnswer({
@@ -180,7 +176,7 @@ function changeQuestions({ router }: MeshAnalysis): { readonly [change in Change
     fewRelays: "Does it help if only the suggested relays forward?",
     hourly: lessOften,
     onChange: lessOften,
-    frequent: "Does reporting more often help?",
+    frequent: "Can the mesh carry more frequent readings?",
   };
 }
 
@@ -223,29 +219,20 @@ function simulationQuestions(
   const isMeshtastic = analysis.plan.system === "meshtastic";
   const titles = changeQuestions(analysis);
   const weak = lowPdrNodes(findings).map(({ node, pdr }) => `${node} ${percent(pdr)}`);
-  // Meshtastic's `EnvironmentTelemetryModule::runOnce` checks only the time since the last reading, not its value.
-  const onDelta = findings.configurations.find(({ protocol }) => protocol === ARMS.onChange);
-  const hourlyText =
-    hourly &&
-    effectText(hourly, "with hourly readings", [
-      clause(hourly, hourly.by === "pdr" ? "missed" : "pdr"),
-      clause(hourly, "load"),
-      onDelta &&
-        `send-on-delta misses ${count(onDelta.missed)}${isMeshtastic ? ", but Meshtastic's firmware does not offer it" : ""}`,
-    ]);
   const routerClause = router?.outcome === "better" && "a ROUTER never sleeps, so it needs permanent power";
   const elsewhereClause = elsewhere && `it does help with ${elsewhere.preset}, at a PDR of ${percent(elsewhere.pdr)}`;
   const questions = {
     [PRESET_QUESTION]: preset && presetText(preset),
     [titles.router]: router && effectText(router, "with it", [routerClause]),
     [titles.fewRelays]: fewRelays && effectText(fewRelays, "with few relays", [elsewhereClause]),
-    [titles.hourly]: hourlyText
-      ? `${hourlyText} ${EXAMPLE_ALARM_NOTE}`
+    [titles.hourly]: hourly
+      ? effectText(hourly, "with hourly readings", [clause(hourly, "load")])
       : onChange && effectText(onChange, "with send-on-delta"),
     [titles.frequent]:
       frequent &&
       effectText(frequent, "with a reading every 5 min", [
-        `${clause(frequent, "load")}, and ${percent(frequent.changed.peakChannelLoad)} at the busiest node`,
+        clause(frequent, frequent.by === "load" ? "pdr" : "load"),
+        `the load at the busiest node is ${percent(frequent.changed.peakChannelLoad)}`,
         isMeshtastic && `Meshtastic withholds telemetry at ${percent(MAX_CHANNEL_LOAD)} or more`,
       ]),
     [`Which nodes are single points of failure with ${preset?.chosen?.preset}?`]:
@@ -282,14 +269,14 @@ const OUTCOME_TEXTS: { readonly [outcome in MeshEffect["outcome"]]: string } = {
 /** The outcome, the metric that decided it, and further clauses. */
 function effectText(effect: MeshEffect, condition: string, extraClauses: (string | false | undefined)[] = []): string {
   const { outcome, by, changed } = effect;
-  const isUnanimous = by !== "missed" && (outcome === "better" || outcome === "worse");
+  const isUnanimous = by !== "load" && (outcome === "better" || outcome === "worse");
   const seeds =
     changed.seeds === 1 ? ", with a single seed: others may differ" : `, in each of ${formatSeeds(changed.seeds)}`;
   const main = `${condition} ${clause(effect, by)}${isUnanimous ? seeds : ""}`;
   return `${OUTCOME_TEXTS[outcome]}: ${[main, ...extraClauses].filter(Boolean).join("; ")}.`;
 }
 
-function clause({ changed, baseline }: MeshEffect, metric: MeshEffect["by"] | "load"): string {
+function clause({ changed, baseline }: MeshEffect, metric: MeshEffect["by"]): string {
   const both = (format: (configuration: Configuration) => string) => {
     const after = format(changed);
     const before = format(baseline);
@@ -297,7 +284,5 @@ function clause({ changed, baseline }: MeshEffect, metric: MeshEffect["by"] | "l
   };
   if (metric === "pdr") return `the PDR is ${both(({ pdr }) => percent(pdr))}`;
   if (metric === "load") return `the channel load is ${both(({ channelLoad }) => percent(channelLoad))}`;
-  if (metric === "missed")
-    return `${both(({ missed }) => count(missed))} of ${count(baseline.alarms)} alarms are missed`;
   return `the network lifetime is ${both(({ lifetimeDays }) => formatYears(lifetimeDays! / DAYS_PER_YEAR))}`;
 }

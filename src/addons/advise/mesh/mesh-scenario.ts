@@ -15,7 +15,7 @@ const TOWN_PATH_LOSS = { kind: "log-distance", exponent: 4.49, referenceLoss: "1
 const RADIOS: { readonly [system in MeshSystem]: object } = {
   meshtastic: { kind: "lora", preset: "LongFast", region: "eu868" },
   meshcore: { kind: "lora", preset: "MeshCore", region: "eu868" },
-  thread: { kind: "ieee802154" },
+  thread: { kind: "ieee802154", listening: "always-on", leaves: "sleepy-leaf" },
 };
 const DEFAULT_BOARDS: { readonly [system in MeshSystem]: string } = {
   meshtastic: "rak4631",
@@ -39,10 +39,6 @@ export const SEEDS = 8;
  * time is short.
  */
 const PRESETS = ["LongFast", "MediumFast", "MediumSlow", "ShortFast", "ShortSlow", "LongModerate", "LongSlow"] as const;
-
-/** Mesh files specify neither sensors nor alarms. */
-const EXAMPLE_ALARM = { outside: ["11 °C", "19 °C"], lasts: "1 h" } as const;
-export const EXAMPLE_ALARM_NOTE = `The alarms are an example: temperatures below ${EXAMPLE_ALARM.outside[0]} or above ${EXAMPLE_ALARM.outside[1]}, for an hour on average. Set your own in the scenario.`;
 
 export interface MeshScenarioOptions {
   /** The main file, with the links if any, and a separate file of positions, as the scenario names them. */
@@ -80,7 +76,6 @@ export function renderMeshScenario(plan: MeshPlan, options: MeshScenarioOptions)
   const lines = [
     `# Drafted by "resonance advise" from ${JSON.stringify(paths.mesh)}. Adjust the values to your deployment; "resonance list" shows all settings.`,
     `title: ${toSweptValue(title)}`,
-    'seed: "1"',
     "duration: 6 h",
     "",
     `nodes: ${toSweptValue({
@@ -92,9 +87,9 @@ export function renderMeshScenario(plan: MeshPlan, options: MeshScenarioOptions)
     `radio: ${toSweptValue({ ...RADIOS[system], ...(leavesListen && system === "thread" && { leaves: "always-on" }) })}`,
     ...(hasLinks ? [] : channelLines(system, isOpen)),
     "",
-    "# The file has no sensor data. As an example: outdoor temperature, with alarms for heat and frost.",
-    `sensor: { kind: episodes, every: 5 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: ${EXAMPLE_ALARM.lasts}, magnitude: [5 °C, 10 °C] } }`,
-    `audience: { who: sink, tolerance: 2 °C, alarm: { outside: [${EXAMPLE_ALARM.outside.join(", ")}], example: true }, grace: 30 min }`,
+    "# The file has no sensor data. As an example: outdoor temperature, with spells of heat and frost.",
+    `sensor: { kind: episodes, every: 5 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: 1 h, magnitude: [5 °C, 10 °C] } }`,
+    "audience: { tolerance: 2 °C }",
     "",
     "protocols:",
     ...protocolLines(plan, relays, router),

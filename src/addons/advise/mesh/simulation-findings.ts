@@ -17,8 +17,6 @@ export interface Configuration {
   /** At the busiest node. */
   readonly peakChannelLoad: number | undefined;
   readonly lifetimeDays: number | undefined;
-  readonly alarms: number;
-  readonly missed: number;
 }
 
 export interface PresetChoice {
@@ -32,14 +30,14 @@ export interface PresetChoice {
   readonly untried: readonly string[];
 }
 
-/** `uncertain`: a relevant difference that may be random. `congested`: better, but the channel has no room for it. */
+/** `uncertain`: a relevant difference that may be random. `congested`: the channel has no room for it. */
 export type MeshOutcome = "better" | "worse" | "same" | "uncertain" | "congested";
 
 /** A change against the mesh as it is, on the seeds that both have. */
 export interface MeshEffect {
   readonly outcome: MeshOutcome;
   /** The metric that decided. */
-  readonly by: "pdr" | "missed" | "lifetime";
+  readonly by: "pdr" | "load" | "lifetime";
   readonly changed: Configuration;
   readonly baseline: Configuration;
 }
@@ -91,7 +89,7 @@ export function analyzeSweep({ arms: all, validation }: Pick<Study, "arms" | "va
     effects: {
       router: effect(ARMS.router, pdrEffect),
       fewRelays: effect(ARMS.fewRelays, pdrEffect),
-      hourly: effect(ARMS.hourly, lowerRateEffect),
+      hourly: effect(ARMS.hourly, pdrEffect),
       frequent: effect(ARMS.frequent, higherRateEffect),
       onChange: effect(ARMS.onChange, lifetimeEffect),
     },
@@ -129,8 +127,6 @@ function summarize(arm: Arm, paired = arm): Configuration {
     channelLoad: mean(({ channelLoad }) => channelLoad?.mean),
     peakChannelLoad: mean(({ channelLoad }) => channelLoad?.max),
     lifetimeDays: mean(lifetimeMetric),
-    alarms: sumBy(runs, ({ events }) => events ?? 0),
-    missed: sumBy(runs, ({ missedEvents }) => missedEvents ?? 0),
   };
 }
 
@@ -173,19 +169,13 @@ function pdrEffect(changed: Arm, baseline: Arm): MeshEffect | undefined {
   return { outcome, by: "pdr", ...pair };
 }
 
-/** More missed alarms outweigh a higher PDR. */
-function lowerRateEffect(changed: Arm, baseline: Arm): MeshEffect | undefined {
+/** `better` means that the mesh carries the further readings: its busiest node has room for them, and the PDR holds. */
+function higherRateEffect(changed: Arm, baseline: Arm): MeshEffect | undefined {
   const effect = pdrEffect(changed, baseline);
-  const missesMore = effect && missesFewer(effect.baseline, effect.changed);
-  return missesMore ? { ...effect, outcome: "worse", by: "missed" } : effect;
-}
-
-function higherRateEffect(changedArm: Arm, baselineArm: Arm): MeshEffect | undefined {
-  const { changed, baseline } = summarizePair(changedArm, baselineArm);
-  if (changed.peakChannelLoad === undefined || baseline.alarms === 0) return undefined;
-  const ifFewer = changed.peakChannelLoad < MAX_CHANNEL_LOAD ? "better" : "congested";
-  const otherwise = baseline.missed - changed.missed > MIN_RELEVANT_DIFFERENCE * baseline.alarms ? "uncertain" : "same";
-  return { outcome: missesFewer(changed, baseline) ? ifFewer : otherwise, by: "missed", changed, baseline };
+  const peakLoad = effect?.changed.peakChannelLoad;
+  if (effect === undefined || peakLoad === undefined) return undefined;
+  if (peakLoad >= MAX_CHANNEL_LOAD) return { ...effect, outcome: "congested", by: "load" };
+  return ["worse", "uncertain"].includes(effect.outcome) ? effect : { ...effect, outcome: "better", by: "load" };
 }
 
 function lifetimeEffect(changed: Arm, baseline: Arm): MeshEffect | undefined {
@@ -193,10 +183,4 @@ function lifetimeEffect(changed: Arm, baseline: Arm): MeshEffect | undefined {
   if (pair.changed.lifetimeDays === undefined) return undefined;
   const sign = compare(bySeed(changed, lifetimeMetric), bySeed(baseline, lifetimeMetric), POLICIES.meshLifetime);
   return { outcome: sign === 1 ? "better" : "same", by: "lifetime", ...pair };
-}
-
-/** By more than two standard deviations of the difference of two counts. */
-function missesFewer(configuration: Configuration, other: Configuration): boolean {
-  const difference = other.missed - configuration.missed;
-  return difference > 0 && difference ** 2 > 4 * (configuration.missed + other.missed);
 }

@@ -21,6 +21,8 @@ const WEATHER_SEEDS = 24;
 const DAYS = 61;
 /** From this latitude on, use London's December clearness (see battery.solar.clearness). */
 const DARK_WINTER = { latitude: 45, clearness: "25 %" };
+/** Elsewhere, halfway between that and June in Phoenix. Our choice. */
+const USUAL_CLEARNESS = "50 %";
 
 /** Power saving is mentioned if it cuts the current below this fraction. Our choice. */
 const SAVING_RATIO = 0.9;
@@ -40,7 +42,7 @@ export function solarAnswers(plan: MeshPlan, lifetimes: ReadonlyMap<string, numb
   const isSouth = latitude < 0;
   const isDark = Math.abs(latitude) >= DARK_WINTER.latitude;
   const winters = buildWeatherWorlds(latitude, battery, isDark);
-  const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with London's cloud cover" : ""}`;
+  const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with London's cloud cover" : ` with a clearness of ${USUAL_CLEARNESS}`}`;
   const charge = battery.capacity ?? `the kind ${battery.kind}`;
   const boards = Map.groupBy(batteryNodes, (node) => meshNodeBoard(system, node));
   return [
@@ -81,7 +83,7 @@ function describeSmallestPanel(winters: readonly BuiltWorld[], lifeDays: number)
 
 /** Builds single-node worlds with a 1 W panel, starting a month before the darkest. */
 function buildWeatherWorlds(latitude: number, battery: MeshPlan["battery"], isDark: boolean): readonly BuiltWorld[] {
-  const solar = { panel: "1 W", latitude, ...(isDark && { clearness: DARK_WINTER.clearness }) };
+  const solar = { panel: "1 W", latitude, clearness: isDark ? DARK_WINTER.clearness : USUAL_CLEARNESS };
   const text = JSON.stringify({
     ...{ title: "A node in the sun", epoch: latitude < 0 ? "2026-05-01" : "2026-11-01", duration: "1 h" },
     ...{ nodes: { count: 1, board: "rak4631" }, topology: { kind: "line" }, battery: { ...battery, solar } },

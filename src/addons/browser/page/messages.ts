@@ -10,7 +10,7 @@ import type { LogTime } from "../../../run/text/time-format.ts";
 import type { JobResult, SweepJob } from "../../../study/job.ts";
 import type { ResultCache } from "../../../study/store/memory-store.ts";
 import type { AdviceInput } from "../../advise/page-api.ts";
-import type { LogHints } from "../../importers/api.ts";
+import type { ColumnQuestion, LogHints } from "../../importers/api.ts";
 import type { TraceChunk } from "./trace-chunk.ts";
 
 export * from "./trace-chunk.ts";
@@ -117,8 +117,8 @@ export type EngineResponse = { readonly id: number } & (
   | ({ readonly kind: "advised" } & AdviceView)
   | { readonly kind: "simulated"; readonly result: JobResult }
   | { readonly kind: "done" }
-  /** Error messages with remedies, as on the command line. */
-  | { readonly kind: "refused"; readonly problems: readonly string[] }
+  /** Error messages with remedies, as on the command line. For a log that leaves questions open, also these as data. */
+  | { readonly kind: "refused"; readonly problems: readonly string[]; readonly questions?: readonly ColumnQuestion[] }
 );
 
 /** Analysis of an uploaded mesh. */
@@ -336,8 +336,6 @@ export interface LogDescription {
   readonly gist?: string;
   /** Number of sensors, if the log distinguishes them. */
   readonly sensors?: number;
-  /** Further columns may be sensors of their own. */
-  readonly hasUnreadColumns?: boolean;
 }
 
 /** A packed file: gzip, zip, a workbook or Parquet. */

@@ -75,5 +75,5 @@ function findSender(table: Table, file: string): string | undefined {
   const clock = table.columns.has("time")
     ? readLinkTimes(table, file).timesUs
     : table.rows.map(({ cells }) => Number(cells.counter));
-  return findNodeColumn(candidates, clock, true)?.name;
+  return findNodeColumn(candidates, clock)?.name;
 }

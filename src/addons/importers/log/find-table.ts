@@ -9,9 +9,8 @@ import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import type { LogHints } from "../../../input/log/log-hints.ts";
 import { findTimeColumn, findUnitlessTime, type TimeColumn } from "../../../input/log/time-column.ts";
 import { ACCEPTED_FORMS, describeText } from "../../../input/log/unsupported-formats.ts";
-import { MAX_ROWS, SEPARATORS, type SeparatorName } from "../../recordings/models/api.ts";
+import { isLineFormat, MAX_ROWS, SEPARATORS, type SeparatorName } from "../../recordings/models/api.ts";
 import { detectTable, type Table } from "./table-layout.ts";
-import { rankValueColumns } from "./value-column.ts";
 
 /** Separators usable if cells contain spaces. */
 export const TEXT_SEPARATORS: readonly SeparatorName[] = ["comma", "semicolon", "tab", "bar"];
@@ -31,7 +30,7 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
   rejectOversized(text, sample, fileName);
   const probe = shrinkSample(sample);
   const declaredSeparator = /^sep=(.)/i.exec(sample.head)?.[1];
-  const isJson = !separators.includes("lines") && JSON_OBJECT.test(sample.head);
+  const isJson = !separators.some(isLineFormat) && JSON_OBJECT.test(sample.head);
   if (!isJson) rejectSingleLine(sample, fileName);
   const candidates = isJson ? (["json"] as const) : separators;
   // A single JSON object is not a table.
@@ -81,7 +80,8 @@ function scoreTable(table: Table, hints: LogHints, fileName: string): number {
   try {
     const time = findTimeColumn(table, hints, fileName);
     if (time === undefined) return baseScore;
-    return baseScore + 8 + (rankValueColumns(table.columns, time.columns).length > 0 ? 4 : 0);
+    const hasNumbers = table.columns.some((column) => column.kind === "number" && !time.columns.includes(column));
+    return baseScore + 8 + (hasNumbers ? 4 : 0);
   } catch (error) {
     // Ambiguous dates still count as times; more rows may resolve them.
     return baseScore + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
@@ -94,6 +94,16 @@ const AS_RECORDS =
   'Save one object for each reading, in pandas: frame.reset_index().to_json("out.json", orient="records", lines=True, date_format="iso")';
 const AS_TABLE_OR_LINES = `${ACCEPTED_FORMS}; in a log of messages, begin each line with such a time`;
 
+const TIME_UNITS = {
+  s: "seconds",
+  ms: "milliseconds",
+  us: "microseconds",
+  ns: "nanoseconds",
+  min: "minutes",
+  h: "hours",
+  d: "days",
+};
+
 /** Says what was recognised in a file without times. */
 function unrecognisedError(table: Table | undefined, head: string, fileName: string, isJson: boolean): LogError {
   const unitless = table && findUnitlessTime(table);
@@ -102,6 +112,9 @@ function unrecognisedError(table: Table | undefined, head: string, fileName: str
       path: "timestamp",
       cause: `The column ${quotedCells([unitless.name])} of ${fileName} holds times without a unit (${quotedCells(unitless.cells.slice(0, 2))})`,
       cure: `Give the unit (s, ms, us, ns, min, h or d) in the header, or as in ${shellCommand("--timestamp", `${unitless.name} (s)`)}`,
+      answers: Object.fromEntries(
+        Object.entries(TIME_UNITS).map(([unit, word]) => [`${unitless.name} (${unit})`, word]),
+      ),
     });
   }
   const neither = `${fileName} is neither a log nor a known mesh file`;

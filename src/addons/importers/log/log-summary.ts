@@ -7,9 +7,10 @@ import { capital } from "../../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { timestampText } from "../../../../models/data/table/timestamp.ts";
+import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
-import { findValueRange } from "../../recordings/models/api.ts";
-import type { DetectedLog } from "./detect-log.ts";
+import { findGaps, findValueRange, traceWarnings } from "../../recordings/models/api.ts";
+import type { DetectedLog } from "./read-readings.ts";
 
 export interface LogReading {
   /** ISO 8601 in UTC; elapsed time counts from 1970-01-01T00:00:00Z. */
@@ -33,8 +34,6 @@ export interface LogSummary {
   readonly metric: string | null;
   /** Other numeric columns. */
   readonly otherValues: readonly string[];
-  /** Columns that may be separate sensors, of which only one is read. */
-  readonly alikeValues: readonly string[];
   /** Number of readings. */
   readonly rows: number;
   readonly nodes: readonly string[];
@@ -54,17 +53,22 @@ export interface LogSummary {
   readonly diagnostics: readonly Diagnostic[];
 }
 
+/** What a run would say about a log's rows and gaps. */
+export function diagnoseRows({ fileName, rows, recordings }: DetectedLog): Diagnostic[] {
+  const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
+  return traceWarnings({ fileName, rows, recordings, gaps, traces: [], noun: "reading" });
+}
+
 export function summarizeLog(detected: DetectedLog, diagnostics: readonly Diagnostic[] = []): LogSummary {
   const { columns, format, rows, recordings, unit, fileName } = detected;
   const { first, last, min, max } = findBounds(detected);
-  const { otherValues, alikeValues } = detected;
+  const { otherValues } = detected;
   const named = rows.nodeNames?.map((name, at) => ({ name, timesUs: recordings.nodes[at].timesUs })) ?? [];
-  const unread = `only ${columns.value} is read; if ${shortList(alikeValues)} are separate sensors, --value all reads each as a node`;
-  const notes = [...detected.notes, ...(alikeValues.length < 2 ? [] : [unread]), ...describeSilentNodes(named)];
+  const notes = [...detected.notes, ...describeSilentNodes(named)];
   return {
     ...{ file: fileName, time: columns.timestamp, timeForm: format.time, value: columns.value, unit: unit ?? null },
     ...{ node: columns.node ?? null, zone: format.zone ?? null, metric: format.metric ?? null },
-    ...{ otherValues, alikeValues, rows: rows.values.length, nodes: rows.nodeNames ?? [] },
+    ...{ otherValues, rows: rows.values.length, nodes: rows.nodeNames ?? [] },
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
     ...diagnosticFields([

@@ -6,9 +6,10 @@ import type { LogText } from "../../../../models/data/table/sample.ts";
 import { LogError } from "../../../input/log/log-error.ts";
 import type { Importers, SensorSettings } from "../../addon.ts";
 import { type CsvSettings, hasKind, readRows, type TableFormat, toRecordings } from "../../recordings/models/api.ts";
-import { detectLog } from "./detect-log.ts";
+import { detectLog, detectTextLog } from "./detect-log.ts";
 import { detectSignal } from "./detect-signal.ts";
-import { detectTextLog } from "./detect-text-log.ts";
+import { findLogTable, layoutFormat } from "./log-table.ts";
+import { OpenQuestionsError } from "./open-questions.ts";
 
 /** The sensor settings that detection fills in. */
 type DetectedSettings = { readonly format: TableFormat | undefined; readonly timestamp?: string };
@@ -92,18 +93,26 @@ function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, 
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
   }
-  // If a column is misnamed, the file's own format lets the sensor list the right ones.
-  for (const hints of [{ timestamp, value, node: node ?? null }, {}]) {
-    try {
-      const format = detectTextLog(log, fileName, hints)?.format;
-      // The default format would take a date in digits for Unix time.
-      if (isReadable && format?.time !== "log" && format?.time !== "compact") return undefined;
-      if (format !== undefined) return format;
-    } catch (error) {
-      if (!(error instanceof SettingError)) throw error;
-      if (isReadable) return undefined;
-      if (error instanceof LogError && error.path === "format.time") throw toSettingError(error);
-    }
+  try {
+    const { format } = detectTextLog(log, fileName, {
+      timestamp,
+      value,
+      node: node ?? null,
+      event: null,
+      metric: null,
+    });
+    // The default format would take a date in digits for Unix time.
+    return isReadable && format.time !== "log" && format.time !== "compact" ? undefined : format;
+  } catch (error) {
+    if (!(error instanceof SettingError)) throw error;
+    if (isReadable) return undefined;
+    if (error instanceof OpenQuestionsError) throw toSettingError(error);
   }
-  return undefined;
+  // If a column is misnamed, the file's own format lets the sensor list the right ones.
+  try {
+    return layoutFormat(findLogTable(log, fileName, {}));
+  } catch (error) {
+    if (error instanceof SettingError) return undefined;
+    throw error;
+  }
 }

@@ -15,7 +15,7 @@ export function summariseCsvSensor(...[sensor, unit, text]: Parameters<Importers
   const format = sensor.format ?? defaultFormat(chunks, fileName, columns);
   const rows = readRows(chunks, fileName, columns, format);
   const recordings = toRecordings(rows, fileName, format);
-  const nothingElse = { otherValues: [], alikeValues: [], notes: [] };
+  const nothingElse = { otherValues: [], notes: [] };
   const summary = summarizeLog({ fileName, columns, format, rows, recordings, unit, ...nothingElse });
   return { data: { ...summary, minimum: summary.min, maximum: summary.max }, line: formatLogSummary(summary) };
 }

@@ -7,6 +7,7 @@ import { type CellKind, type Column, cellKind, columnKind } from "../../../input
 import {
   columnNames,
   distinctNames,
+  isLineFormat,
   markReceiverFields,
   SEPARATORS,
   type SeparatorName,
@@ -46,18 +47,21 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   const sampleRows = fullRows.slice(Math.max(fullRows.length >> 1, fullRows.length - SAMPLE_ROWS));
   const kinds = inferKinds(sampleRows, width);
   // The keys of JSON are its header, whichever of them the first objects lack. Log lines have fixed names too.
-  const hasOwnNames = separator === "json" || separator === "lines";
+  const hasOwnNames = separator === "json" || isLineFormat(separator);
   const start = hasOwnNames ? 1 : head.findIndex(({ cells }) => isDataRow(cells, kinds));
   if (head[start] === undefined) return undefined;
   const header: Header = hasOwnNames
     ? { names: head[0], units: [], top: undefined }
     : findHeader(head.slice(0, start), kinds);
-  const first = header.top ?? head[start];
+  const top = header.top ?? head[start];
+  // Without headings, the first row defines the columns, so it must have them all.
+  const isShort = header.names === undefined && top.cells.length < width;
+  const first = (isShort && head.find(({ cells, line }) => line > top.line && cells.length >= width)) || top;
   const names = distinctNames(columnNames(header.names?.cells ?? [], first.cells));
   const partlyTimed = head
     .slice(head.indexOf(first), start)
     .filter(({ cells }) => keyCellKinds(cells, kinds).includes("gap"));
-  const rows = [...partlyTimed, ...head.slice(start), ...later].filter(
+  const rows = [...partlyTimed, ...head.slice(Math.max(start, head.indexOf(first))), ...later].filter(
     ({ cells }) => cells.length >= Math.min(2, width),
   );
   const receiverFields = markReceiverFields(header.names?.paths ?? names);

@@ -3,7 +3,7 @@
 import type { Column } from "../../../input/log/column.ts";
 import { findUnitlessTime, isMonotonic, medianStep, parseRowTimes } from "../../../input/log/time-column.ts";
 import { findTimeOfAnyDate } from "../log/detect-signal.ts";
-import { findMessageSentences } from "../log/text-columns.ts";
+import { withWordBreaks } from "../log/word-breaks.ts";
 import type { RecordingHints } from "./description.ts";
 import type { SampleTable } from "./sample-table.ts";
 
@@ -89,8 +89,7 @@ export function inferColumns(
   const stepUs = known ? medianStep(parseRowTimes(table.columns, known)) : 0;
   const isFrequent = channels.length > 0 && stepUs <= MAX_STEP_US[channels.length > 1 ? "several" : "oneChannel"];
   // Sentences that last as states do only describe them.
-  const isLog =
-    findMessageSentences(rest.filter((column) => column.kind !== "text" || !hasLastingStates(column))) !== undefined;
+  const isLog = rest.some((column) => holdsSentences(column) && !hasLastingStates(column));
   const counters = rest.filter(isCounter).map(toRising);
   const counted = known?.isDoubtful ? known.columns[0] : unitless;
   const uptime = counted && toRising(counted);
@@ -110,6 +109,13 @@ export function inferColumns(
 }
 
 const toRising = ({ name, cells }: Column): RisingColumn => ({ name, step: medianStep(cells.map(Number)) });
+
+/** Whether a column has several texts, and most rows have three words or more. */
+function holdsSentences({ kind, cells }: Column): boolean {
+  if (kind !== "text") return false;
+  const sentences = cells.filter((cell) => withWordBreaks(cell).split(/\s+/).length >= 3);
+  return sentences.length * 2 > cells.length && new Set(sentences).size > 1;
+}
 
 function hasLastingStates({ cells }: Column): boolean {
   const runs = cells.filter((cell, row) => cell !== cells[row - 1]).length;

@@ -82,7 +82,7 @@ export function checkNodes(table: Table, file: TrackFile): string | undefined {
   const spare = spareHeadings(table, [/./u]).map((heading, at) => toColumn(heading, cellsUnder(table, heading), at));
   const timesUs = file.rows.map(({ atUs }) => atUs);
   const filled = spare.filter(({ cells }) => cells.every((cell) => cell !== "" && !/^-?\d*[.,]\d+$/u.test(cell)));
-  const likely = findNodeColumn(filled, timesUs, true);
+  const likely = findNodeColumn(filled, timesUs);
   const isSimultaneous = countDistinct(timesUs) < (1 - SIMULTANEOUS_SHARE) * timesUs.length;
   // One device may log several fixes for an instant, such as by satellite and by network, but does so in the order of time.
   const areSeveral =

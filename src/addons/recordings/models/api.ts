@@ -1,5 +1,5 @@
 /** What other add-ons use to parse and replay recordings. Simulated code may import it. */
-export { ALARM_RULES, type AlarmRule, eventWindows, isNoEvent, isSeverity } from "./recording/event-column.ts";
+export { ALARM_RULES, type AlarmRule, eventWindows, isNoEvent } from "./recording/event-column.ts";
 export { type Recording, type Recordings, toRecordings } from "./recording/recording.ts";
 export { type CellReader, isGoodQuality, MAX_COLUMNS, MAX_ROWS, type Rows, readRows } from "./recording/rows.ts";
 export { type MeasuredRate, measureRates } from "./recording/signal-rates.ts";
@@ -14,7 +14,7 @@ export {
   tooManyRowsError,
   UNLABELLED,
 } from "./recording/signal-rows.ts";
-export { MAX_COLUMN_STATES, type StateColumn, StateSearch } from "./recording/state-column.ts";
+export type { StateColumn } from "./recording/state-column.ts";
 export { TextCollector } from "./recording/text-log.ts";
 export { findValueRange, type ValueRange } from "./recording/value-range.ts";
 export { csvParameters } from "./sensor/csv/csv-sensor.ts";
@@ -30,5 +30,5 @@ export {
   markReceiverFields,
 } from "./table/columns.ts";
 export { defaultFormat, readTextPrefix } from "./table/default-format.ts";
-export { SEPARATORS, type SeparatorName, type TableFormat } from "./table/format.ts";
+export { isLineFormat, SEPARATORS, type SeparatorName, type TableFormat } from "./table/format.ts";
 export { LineTally } from "./table/line-tally.ts";

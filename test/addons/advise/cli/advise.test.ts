@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { proseLines } from "../../../../reports/terminal-text.ts";
 import { checkScenario } from "../../../../src/platform/node/scenario-file.ts";
 import { called, calledInTerminal } from "../../../cli/call.ts";
@@ -151,30 +152,38 @@ it("does not overwrite a user's scenario", async () => {
   expect(readFileSync(own, "utf8")).toBe("title: my own\n");
 });
 
-it.each([
-  ["3", true],
-  ["5", false],
-])("reads one node per column if --nodes equals the column count: %s", async (nodes, isNodePerColumn) => {
-  const rows = Array.from({ length: 9 }, (_, i) => `2026-03-01 10:0${i},${20 + i},${21 + i},${22 + i}`);
-  const log = temporary.write("rooms.csv", ["time,hall [°C],loft [°C],cellar [°C]", ...rows].join("\n"));
+it("asks about a column for each node, whatever --nodes and the headings suggest", async () => {
+  const rows = Array.from({ length: 9 }, (_, i) => `2026-03-01 10:0${i},2${i}.1,2${i}.2,2${i}.3`);
+  const log = temporary.write("rooms.csv", ["time,room 1,room 2,room 3", ...rows].join("\n"));
   // An unknown board ends it before anything is simulated.
-  const { stderr } = await called("advise", log, "--nodes", nodes, "--board", "abacus", "--out", temporary.folder);
-  expect(/\b3 nodes\b.* columns/.test(stderr)).toBe(isNodePerColumn);
-  expect(stderr.includes("Only hall")).toBe(!isNodePerColumn);
+  const words = ["advise", log, "--nodes", "3", "--board", "abacus", "--out", temporary.folder];
+  expect(await called(...words)).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/--value all.*--board abacus.*--value COLUMN/s),
+  });
+  expect((await called(...words, "--value", "all")).stderr).toMatch(/of 3 nodes.*--board/s);
 });
 
-it.each([
-  ["room 1,room 2,room 3", [], true],
-  ["room 1,room 2,room 3", ["--nodes", "8"], false],
-  ["room 1,hall,cellar", [], false],
-])(
-  "reads one node per column if the column names differ only by a number: %s %j",
-  async (names, flags, isNodePerColumn) => {
-    const rows = Array.from({ length: 9 }, (_, i) => `2026-03-01 10:0${i},${20 + i},${21 + i},${22 + i}`);
-    const log = temporary.write("rooms.csv", [`time,${names}`, ...rows].join("\n"));
-    // An unknown board ends it before anything is simulated.
-    const { stderr } = await called("advise", log, ...flags, "--board", "abacus", "--out", temporary.folder);
-    expect(/\b3 columns\b.* room/.test(stderr)).toBe(isNodePerColumn);
-    expect(stderr.includes("Only room 1 is read")).toBe(!isNodePerColumn);
-  },
-);
+it("has no alarm without --alarm, and then filters only noise", async () => {
+  const log = temporary.write("quiet.csv", LOG);
+  const out = join(temporary.folder, "quiet");
+  const { code, stdout, stderr } = await called(
+    "advise",
+    log,
+    "--nodes",
+    "2",
+    "--sockets",
+    "yes",
+    "--out",
+    out,
+    "--json",
+  );
+  expect(code, stderr).toBe(0);
+  const { headline, alarms, confidence } = JSON.parse(stdout);
+  expect([alarms, `${headline} ${confidence}`]).toEqual([[], expect.not.stringMatching(/alarm/)]);
+  const { audience, protocols } = parse(readFileSync(join(out, "scenario.yaml"), "utf8"));
+  expect(audience.alarm).toBeUndefined();
+  const deltas = Object.values(protocols).flatMap(({ delta }) => delta ?? []);
+  expect(deltas.length).toBeGreaterThan(0);
+  expect(Math.max(...deltas)).toBeLessThanOrEqual(2.5 * audience.tolerance);
+}, 240_000);

@@ -11,13 +11,13 @@ let drafts = 0;
 const json = async (...words: string[]) => JSON.parse((await called(...words, "--json")).stdout);
 
 /** Drafts a burst of these rows, ten times over and 1 ms apart, which gets the site without a radio. */
-async function draft(rows: readonly string[], head: readonly string[] = []) {
+async function draft(rows: readonly string[], head: readonly string[] = [], answers: readonly string[] = []) {
   const lines = Array(10)
     .fill(rows)
     .flat()
     .map((row, at) => `2026-03-02 08:00:00.${100 + at}${row}`);
   const log = temporary.write(`${drafts++}.log`, [...head, ...lines].join("\n"));
-  const { scenario } = await json("init", log, "--event", "severity=error", "--out", `${log}.yaml`);
+  const { scenario } = await json("init", log, "--event", "severity=error", "--out", `${log}.yaml`, ...answers);
   return { file: `${log}.yaml`, scenario: parse(scenario) };
 }
 
@@ -45,7 +45,7 @@ it("names the other values and the unread columns on the first screen", async ()
     ",grave,Hall is on fire,yes",
     ",info,Door is shut,no",
   ];
-  const { file } = await draft(rows, ["time,severity,wording,paged"]);
+  const { file } = await draft(rows, ["time,severity,wording,paged"], ["--value", "wording", "--node", "none"]);
   expect(await readingsOf(file)).toMatchObject([{ values: { alarmRows: 10, rows: 40, unreadColumns: ["paged"] } }]);
   expect((await called("run", file, "--out", `${file}.out`)).stdout).toMatch(/"wording".*"grave"\s\(10\).*"paged"/s);
 });
@@ -96,7 +96,8 @@ it("offers the alarms' names beside a reading, and then their state", async () =
     (_, at) => `2026-03-02 08:0${at}:00,NIVEL_ALTO,${at % 3 ? "SUBE" : "BAJA"},1${at}.5`,
   );
   const log = temporary.write("tank.csv", ["time,TipoAlarma,Fase,Valor", ...rows].join("\n"));
-  const inspect = async (...flags: string[]) => JSON.stringify(await json("inspect", log, ...flags));
-  expect(await inspect()).toContain("--value TipoAlarma");
-  expect(await inspect("--value", "TipoAlarma", "--event", "TipoAlarma")).toContain("--event Fase=");
+  const offered = async (flag: string, ...flags: string[]) =>
+    (await json("inspect", log, ...flags)).undecided.find((one) => one.flag === flag).choices.map(({ name }) => name);
+  expect(await offered("--value")).toContain("TipoAlarma");
+  expect(await offered("--event", "--value", "TipoAlarma")).toContain("Fase");
 });

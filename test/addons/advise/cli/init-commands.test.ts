@@ -125,7 +125,7 @@ async function draftBurst({ texts: [routine, alarm], rows, nodes = 1 }) {
   const name = `burst-${drafts++}`;
   const log = temporary.write(`${name}.csv`, ["time,node,level,text", ...lines.flat().sort()].join("\n"));
   const file = join(temporary.folder, `${name}.yaml`);
-  const init = ["init", log, "--event", "level=error"];
+  const init = ["init", log, "--value", "text", "--node", "node", "--event", "level=error"];
   const { scenario, minilmFlags, minilmWarning } = JSON.parse((await called(...init, "--out", file, "--json")).stdout);
   const missedAlarms = async (...settings: string[]) => {
     const minilm = ["encoder.kind=minilm", "encoder.form=float", "protocols.resonance.threshold=0.02"];

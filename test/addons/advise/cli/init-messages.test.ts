@@ -32,7 +32,9 @@ async function json(...words) {
 
 it("drafts filters that lose no alarm of a burst, and a sweep around the log's threshold", async () => {
   const file = join(temporary.folder, "plant.yaml");
-  const { protocols, sweep } = parse((await json("init", log, "--event", "level=error", "--out", file)).scenario);
+  const { protocols, sweep } = parse(
+    (await json("init", log, "--value", "message", "--event", "level=error", "--out", file)).scenario,
+  );
   const swept = sweep["protocols.resonance.threshold"];
   expect(swept[2]).toBe(protocols.resonance.threshold);
   const run = await json("run", file);
@@ -53,7 +55,7 @@ it("lets an alarm last until the next message, however short the gaps of a burst
   const lines = rows.flatMap((burst) => burst.slice(0, 4));
   const ending = temporary.write("ending.csv", ["time,level,message", ...lines].join("\n"));
   const file = join(temporary.folder, "ending.yaml");
-  await json("init", ending, "--event", "level=error", "--out", file);
+  await json("init", ending, "--value", "message", "--event", "level=error", "--out", file);
   const run = await json("run", file, "--only", "mqtt", "--set", "audience.grace=0 s", "--set", "duration=11 h");
   expect(run.protocols.mqtt.metrics).toMatchObject({ events: BURSTS, missedEvents: 0 });
 });
@@ -96,28 +98,32 @@ it("drafts wires for bursts that no radio holds, warns of that, and finds an ala
 });
 
 it.each([
-  [30, "236 s"],
-  [300, "12 min"],
+  [30, { kind: "ieee802154", queue: 1024 }],
+  [300, expect.objectContaining({ leaves: { kind: "sleepy-leaf", pollInterval: "12 min" } })],
   [30_000, undefined],
-])("drafts only as many polls as are quick to simulate: %i days", async (days, pollInterval) => {
+])("drafts only as many polls as are quick to simulate: %i days", async (days, radio) => {
   const lines = BURST.map(
     (line, at) => `${new Date((at * days * 86_400e3) / (BURST.length - 1)).toISOString()},${line}`,
   );
-  const { scenario } = await json("init", temporary.write("sparse.csv", ["time,level,message", ...lines].join("\n")));
-  expect(parse(scenario).radio?.leaves.pollInterval).toBe(pollInterval);
+  const { scenario } = await json(
+    "init",
+    temporary.write("sparse.csv", ["time,level,message", ...lines].join("\n")),
+    "--event",
+    "none",
+  );
+  expect(parse(scenario).radio).toEqual(radio);
 });
 
-it("ends with a warning of an unread state, whose flag keeps all-clears from counting as repeats", async () => {
+it("asks about a state, and the answer keeps all-clears from counting as repeats", async () => {
   const alarms = Array.from({ length: 8 }, (_, row) => {
     const text = row < 4 ? "Belt is too slow" : "Door is still open";
     return `2026-03-02 08:${10 + row}:00,${text},${row % 2 ? "gone" : "came"}`;
   });
   const switched = temporary.write("switched.csv", ["time,text,phase", ...alarms].join("\n"));
-  const { stdout, stderr } = await called("init", switched);
-  const warning = stderr.split("\n").findLast((line) => line.startsWith("Warning: "));
-  expect(stdout).toContain(`# ${warning}`);
+  const { code, stderr } = await called("init", switched, "--value", "text");
+  expect([code, stderr]).toEqual([2, expect.stringMatching(/--event "phase=VALUE,VALUE" +"came"/)]);
   const file = join(temporary.folder, "switched.yaml");
-  await json("init", switched, "--event", /--event \W?(\w+=\w+)/.exec(warning)[1], "--out", file);
+  await json("init", switched, "--value", "text", "--event", "phase=came", "--out", file);
   const { metrics } = (await json("run", file, "--only", "mqtt-deadband")).protocols["mqtt-deadband"];
   expect([metrics.transmissions, metrics.events]).toEqual([8, 4]);
 });

@@ -1,10 +1,10 @@
-/** `resonance init` drafts a scenario from a CSV log: it finds the columns, and suggests an alarm limit and a tolerance. */
+/** `resonance init` drafts a scenario from a CSV log: it asks for the columns, suggests a deadband, and invents no alarm. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { parseAlarm } from "../../../../src/addons/advise/draft/alarm-option.ts";
 import { type DraftOptions, draftScenario } from "../../../../src/addons/advise/draft/draft-scenario.ts";
-import { suggestSettings } from "../../../../src/addons/advise/draft/suggest-settings.ts";
 import { parseScenario } from "../../../../src/scenario/load.ts";
 import { called } from "../../../cli/call.ts";
 
@@ -61,7 +61,7 @@ describe("the scenario drafted for a log", () => {
     const alarm = parseAlarm(">22 °C")!;
     const { settings, scenario } = drafted(text, { alarm });
     expect(settings.audience).toMatchObject({ alarm: { above: 22 } });
-    expect(scenario).toContain("alarm: { above: 22 °C, hysteresis: ");
+    expect(scenario).toContain("alarm: { above: 22 °C }");
     expect(() => drafted(text, { alarm: parseAlarm(">72 °F")! })).toThrow(
       expect.objectContaining({ sentences: expect.arrayContaining([expect.stringMatching(/--alarm.*°F.*°C/)]) }),
     );
@@ -90,7 +90,7 @@ describe("the scenario drafted for a log", () => {
       "Wert",
       undefined,
     ],
-    ["nodes", log("time,device,temp", (time, i) => `${time},pump ${i % 3},${i % 7}`), "time", "temp", "device"],
+    ["nodes", log("time,node,value", (time, i) => `${time},pump ${i % 3},${i % 7}`), "time", "value", "node"],
     [
       "holes",
       log("time,value", (time, i) => (i % 9 === 4 ? `${time},` : `${time},${i % 7}`)),
@@ -106,19 +106,18 @@ describe("the scenario drafted for a log", () => {
 
   it("uses the given column and unit", () => {
     const text = log("time,a,b", (time, i) => `${time},${i % 5},${100 + (i % 7)}`);
-    const { settings, sensorUnit, scenario } = drafted(text, { hints: { value: "b" }, unit: "°C" });
+    const { settings, sensorUnit } = drafted(text, { hints: { value: "b", node: "none" }, unit: "°C" });
     expect(settings.sensor).toMatchObject({ value: "b" });
     expect(sensorUnit).toBe("°C");
-    expect(scenario).toContain("# or: a");
   });
 
   it.each([
     ["days that may be months", log("date,value", (_, i) => `03/0${1 + (i % 9)}/2026,${i}`), "--date-order"],
-    ["no number", log("time,state", (time) => `${time},high`), "--value"],
+    ["several columns", log("time,a,b", (time, i) => `${time},${i % 5}.5,${i % 7}.5`), "--value"],
     ["no time", log("place,value", (_, i) => `hall,${i % 7}`), "--timestamp"],
     ["several quantities", log("time,metric,value", (time, i) => `${time},${i % 2 ? "rh" : "t"},${i % 7}`), "--metric"],
   ])("names the option that resolves a file with %s", (_, text, option) => {
-    const [cause, remedy] = rejection(text).message.split(/(?<=\.) (?=[A-Z])/);
+    const [cause, remedy] = rejection(text).sentences;
     expect(cause).toContain("my.csv");
     expect(remedy).toContain(option);
   });
@@ -137,80 +136,50 @@ describe("the scenario drafted for a log", () => {
   });
 
   it("treats numbers in the first row as column names if the row has no timestamp", () => {
-    const { settings } = drafted(log("time,40001,40002", (time, i) => `${time},${i % 7},${i % 5}.5`));
+    const { settings } = drafted(
+      log("time,40001,40002", (time, i) => `${time},${i % 7},${i % 5}.5`),
+      { hints: { value: "40001" } },
+    );
     expect(settings.sensor).toMatchObject({ timestamp: "time", value: "40001" });
   });
 });
 
-describe("settings suggested for a log", () => {
-  const series = fc.array(fc.double({ min: -1e6, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 400 });
+describe("a draft", () => {
+  const failing = log("time,value", (time, i) => `${time},${50 + (i % 2) + (i % 500 >= 490 ? 40 : 0)}`, 1000);
 
-  it("include an alarm limit that the log exceeds unless it is only noise, within the encoder's range", () => {
-    fc.assert(
-      fc.property(fc.array(series, { minLength: 1, maxLength: 4 }), (lists) => {
-        const recordings = lists.map((one) => Float64Array.from(one));
-        const { common, perNode, range, tolerance, deadband } = suggestSettings(recordings);
-        const judged =
-          common === undefined
-            ? recordings.map((values, node) => ({ values, limits: perNode![node]! }))
-            : [{ values: Float64Array.from(lists.flat()), limits: common }];
-        for (const { values, limits } of judged) {
-          const [low, high] = [Math.min(...values), Math.max(...values)];
-          const isReached = high > limits.above;
-          expect(isReached).toBe(limits.events > 0);
-          if (!isReached) expect(high - low).toBeLessThanOrEqual(2 * limits.tolerance);
-          expect(limits.detected).toBeLessThanOrEqual(limits.events);
-          expect(range[0]).toBeLessThan(low);
-          expect(range[1]).toBeGreaterThan(Math.max(high, limits.above));
-          expect(limits.tolerance).toBeGreaterThanOrEqual(tolerance);
-        }
-        expect(deadband).toBeGreaterThanOrEqual(Math.max(tolerance, (range[1] - range[0]) / 308));
-      }),
-    );
+  it("has no alarm unless one is given", () => {
+    expect(drafted(failing).scenario).not.toMatch(/alarm/);
   });
 
-  it("match a hand calculation for a noisy level with two failures", () => {
-    const values = Float64Array.from({ length: 1000 }, (_, i) => 50 + (i % 2) + (i % 500 >= 490 ? 40 : 0));
-    const { common, range, tolerance, deadband } = suggestSettings([values]);
-    // All steps but four are 1. 2 % of the readings are 90 or more, and 51 is a round limit below them.
-    expect(common).toEqual({ tolerance: 1.5, above: 51, hysteresis: 0, share: 0.98, events: 2, detected: 2 });
-    expect({ range, tolerance, deadband }).toEqual({ range: [45, 96], tolerance: 1.5, deadband: 1.5 });
-  });
-
-  it("raise no alarm for a constant reading with quantisation noise", () => {
-    const resting = Float64Array.from({ length: 60 }, (_, i) => (i % 3 === 0 ? 20.6 : 20.5));
-    const { common } = suggestSettings([resting]);
-    expect(common).toEqual({ tolerance: 0.15, above: 20.75, hysteresis: 0, share: 1, events: 0, detected: 0 });
-  });
-
-  it("are computed per node, not from the pooled readings of a freezer and a boiler", () => {
-    const text = log("time,sensor,temp", (time, i) => {
-      const rises = (i % 20) / 10;
-      return `${time},freezer,${(-18 + rises).toFixed(1)}\n${time},boiler,${(60 + 2 * rises).toFixed(1)}`;
+  it("has a deadband and a tolerance of 1.5 typical steps", () => {
+    // All steps but three are 1.
+    expect(parse(drafted(failing).scenario)).toMatchObject({
+      compare: { deadband: 1.5 },
+      audience: { tolerance: 1.5 },
     });
-    const { settings, scenario } = drafted(text, { unit: "°C" });
-    const { alarm, tolerance, perNode } = settings.audience;
-    expect({ alarm, tolerance }).toEqual({ alarm: undefined, tolerance: 0.15 });
-    expect(perNode!.map(({ node, tolerance }) => [node, tolerance])).toEqual([
-      ["freezer", 0.15],
-      ["boiler", 0.3],
-    ]);
-    // Each limit lies in the upper half of its node's readings: −18 to −16.1 °C, and 60 to 63.8 °C.
-    const [freezer, boiler] = perNode!.map(({ alarm }) => alarm!.above!);
-    expect(freezer).toBeGreaterThan(-17);
-    expect(freezer).toBeLessThan(-16.1);
-    expect(boiler).toBeGreaterThan(62);
-    expect(boiler).toBeLessThan(63.8);
-    expect(scenario).toMatch(/above .* 3 times/);
   });
+
+  it("leaves out what is derived", () => {
+    const { scenario } = drafted(failing, { alarm: parseAlarm(">70")! });
+    expect(scenario).not.toMatch(/hysteresis|grace|encoder|warmup|pollInterval|payload|gateways/);
+  });
+});
+
+it("prints a command that drafts the log once its placeholders are answered", async () => {
+  const words = ["init", "scenarios/data/pump-vibration-sample.csv", "--alarm", ">7.1"];
+  const { code, stdout, stderr } = await called(...words);
+  expect([code, stdout]).toEqual([2, ""]);
+  expect(stderr).toMatch(/^ {2}--value pump-2 +"2\.9"$/m);
+  expect(stderr.trimEnd()).toMatch(/ init scenarios\/data\/pump-vibration-sample.csv --alarm ">7.1" --value COLUMN$/);
+  expect((await called(...words, "--value", "pump-2")).code).toBe(0);
 });
 
 it("warns if the selected column never reaches the alarm limit", async () => {
   const init = (...flags: string[]) =>
     called("init", "scenarios/data/pump-vibration-sample.csv", "--alarm", ">7.1", ...flags);
-  const { code, stderr } = await init();
-  expect([code, stderr]).toEqual([0, expect.stringContaining("--value all")]);
-  // The default column peaks at 6.9; another column exceeds 7.1.
+  const { code, stderr } = await init("--value", "pump-1");
+  expect(code).toBe(0);
+  // This column peaks at 6.9; another column exceeds 7.1.
   expect(stderr).toMatch(/^Warning: .*limit.* 6\.9\b/m);
   expect(await init("--value", "all")).toMatchObject({
     code: 0,
@@ -219,7 +188,7 @@ it("warns if the selected column never reaches the alarm limit", async () => {
 });
 
 it("prints the scenario and its notes as one JSON document", async () => {
-  const words = ["init", "scenarios/data/pump-vibration-sample.csv"];
+  const words = ["init", "scenarios/data/pump-vibration-sample.csv", "--value", "all"];
   const [plain, json] = [await called(...words), await called(...words, "--json")];
   expect(JSON.parse(json.stdout)).toEqual({
     scenario: plain.stdout,

@@ -19,7 +19,7 @@ describe("inspect", () => {
 2026-09-01T00:05Z,P2,4.3
 `,
     );
-    const { code, stdout, stderr } = await called("inspect", log);
+    const { code, stdout, stderr } = await called("inspect", log, "--node", "pump");
     expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
     expect(stdout).toContain("2 by pump: P1, P2");
   });

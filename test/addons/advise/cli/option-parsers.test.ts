@@ -1,11 +1,7 @@
 /** Parsing of the options of `resonance advise`, and checks of an alarm limit against the log's readings. */
 import { describe, expect, it } from "vitest";
 import { longerCommand } from "../../../../src/addons/advise/cli/advise.ts";
-import {
-  checkAlarmReached,
-  constantAlarmWarning,
-  substituteAlarmNote,
-} from "../../../../src/addons/advise/draft/alarm-coverage.ts";
+import { constantAlarmWarning, unreachedAlarmWarning } from "../../../../src/addons/advise/draft/alarm-coverage.ts";
 import { parseAlarm } from "../../../../src/addons/advise/draft/alarm-option.ts";
 import { applyDeployment } from "../../../../src/addons/advise/logs/deployment.ts";
 import { parseArea, parseBattery, parseMoney } from "../../../../src/features/parse-amounts.ts";
@@ -93,26 +89,18 @@ describe("the battery option", () => {
 describe("an alarm that the log never reaches", () => {
   it.each([
     // Each row: alarm rule, description, and whether the gap to the limit exceeds the readings' range (64.5), which suggests a typo.
-    [{ above: "980 °C" }, "the highest reading is 114.5", true],
-    [{ above: 120 }, "the highest reading is 114.5", false],
-    [{ below: 40 }, "the lowest reading is 50", false],
-    [{ outside: [-500, 980] }, "the highest reading is 114.5, the lowest reading is 50", true],
-    [{ outside: [60, 980] }, undefined, undefined],
-    [{ above: 98 }, undefined, undefined],
-    [{ rate: { change: "1 °C", within: "1 h" } }, undefined, undefined],
-    [undefined, undefined, undefined],
-  ])("%j", (rule, words, isFar) => {
-    const beyond = checkAlarmReached(rule, { min: 50, max: 114.5 });
-    expect([beyond?.words, beyond?.isFar]).toEqual([words, isFar]);
+    [{ above: "980 °C" }, "the highest reading is 114.5"],
+    [{ above: 120 }, "the highest reading is 114.5"],
+    [{ below: 40 }, "the lowest reading is 50"],
+    [{ outside: [-500, 980] }, "the highest reading is 114.5, the lowest reading is 50"],
+    [{ outside: [60, 980] }, undefined],
+    [{ above: 98 }, undefined],
+    [{ rate: { change: "1 °C", within: "1 h" } }, undefined],
+    [undefined, undefined],
+  ])("%j", (rule, words) => {
+    const beyond = unreachedAlarmWarning(rule, { min: 50, max: 114.5 });
+    expect(beyond).toEqual(words && expect.stringContaining(`: ${words}.`));
   });
-});
-
-it("notes a substitute for an alarm limit that is never reached, and suggests a typo if it is far off", () => {
-  const noteForLimit = (above) => substituteAlarmNote({ extremes: { min: 50, max: 114.5 } }, { rule: { above } });
-  expect(noteForLimit(98)).toBeUndefined();
-  expect(noteForLimit(120)).toEqual(expect.not.stringContaining("typo"));
-  expect(noteForLimit(120)).toBeDefined();
-  expect(noteForLimit(980)).toContain("typo");
 });
 
 describe("nodes that are always in alarm", () => {
@@ -126,7 +114,7 @@ describe("nodes that are always in alarm", () => {
     [{ outside: [0, 10] }, "freezer, loft"],
     [{ above: 17 }, undefined],
     [{ rate: { change: "1 °C", within: "1 h" } }, undefined],
-    [undefined, undefined],
+    [undefined],
   ])("%j", (rule, nodes) => {
     const named = constantAlarmWarning(rule, ranges)?.matchAll(/freezer|loft/g);
     expect(named && [...named].join(", ")).toBe(nodes);

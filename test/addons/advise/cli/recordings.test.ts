@@ -74,8 +74,7 @@ it("still reads one column of a labelled table", async () => {
   const file = write("one.csv", ["time (s),x,state", ...rows]);
   const kindWith = async (...flags) => parse((await json("init", file, ...flags)).scenario).sensor.kind;
   expect([await kindWith(), await kindWith("--value", "x")]).toEqual(["windows", "csv"]);
-  const fields = Object.keys(await json("inspect", file, "--value", "x"));
-  expect(Object.keys(await json("inspect", file))).toEqual(expect.arrayContaining([...fields, "states"]));
+  expect(await json("inspect", file, "--value", "x")).toMatchObject({ value: "x", rows: 2000 });
 });
 
 it.each([

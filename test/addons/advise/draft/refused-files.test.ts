@@ -2,7 +2,6 @@ import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { inspectLogText } from "../../../../src/addons/advise/draft/inspect-log.ts";
 import { LogError } from "../../../../src/input/log/log-error.ts";
-import { lines, type Reading, understood } from "../../importers/log/support.ts";
 
 function refusal(text: string): LogError {
   try {
@@ -13,28 +12,6 @@ function refusal(text: string): LogError {
   }
   throw new Error("The text was accepted.");
 }
-
-describe("a time, counter, ID or receiver column", () => {
-  it.each<[string, (reading: Reading) => number]>([
-    ["Epoch_UTC", (r) => r.date.getTime() / 1000],
-    ["stored", (r) => r.date.getTime()],
-    ["run time (s)", (r) => 600 * r.i],
-    ["fCntUp", (r) => 3 * r.i],
-    ["msg_count", (r) => 3 * r.i],
-    ["n", (r) => r.i],
-    ["messageId", (r) => 7919 * r.i],
-    ["gateway_lat", (r) => r.value],
-    ["rxInfo.0.rssi", (r) => -r.other],
-  ])("%s is used as the value column only on request", (name, cell) => {
-    expect(understood(`time,${name},Loft\n${lines((r) => `${r.iso},${cell(r)},${r.value}`)}`)).toMatchObject({
-      value: "Loft",
-      warnings: [],
-    });
-    const alone = `time,${name}\n${lines((r) => `${r.iso},${cell(r)}`)}`;
-    expect(refusal(alone)).toMatchObject({ path: "value", expected: expect.stringContaining(name) });
-    expect(understood(alone, { value: name }).rows).toBe(12);
-  });
-});
 
 describe("an unsupported file type", () => {
   it.each([

@@ -50,7 +50,7 @@ async function runStage({ hasSameSettings, isComplete = true }) {
     worlds: [{ energyJ: 1 }],
   }));
   const best = arms.map((arm) => ({ arm, label: arm.protocol }));
-  const protocols = Object.fromEntries(names.map((name) => [name, {}]));
+  const protocols = Object.fromEntries(names.map((name) => [name, name === "resonance" ? { threshold: 0.35 } : {}]));
   const studySizes = [];
   const run = async (_stage, _text, { plan }) => {
     const ran = plan.cells().map(({ arms: [{ key, protocol }] }) => ({ id: key, protocol, worlds: [{ energyJ: 2 }] }));

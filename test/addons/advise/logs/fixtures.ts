@@ -29,6 +29,7 @@ export function questionFor(protocols: readonly string[], more: Partial<AdviceQu
       ...quiet.map((name) => ({ path: `protocols.${name}.delta`, values: [0.2, 0.5], deltas: [0.2, 0.5] })),
     ],
     power: BATTERIES,
+    readings: logOf([20, 25, 20]),
     mayMiss: 0.01,
     sensorUnit: "°C",
     nodes: 8,

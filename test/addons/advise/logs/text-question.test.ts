@@ -63,7 +63,7 @@ it("scales the thresholds with the encoder's distances, and chooses a packing fo
 it("tries no suppression if no events are defined", () => {
   const { protocols, choices, isWithoutEvents } = textQuestion({ sensor: {}, mayMiss: 0.01 });
   expect(isWithoutEvents).toBe(true);
-  expect(Object.values(protocols)).toEqual(Object.keys(protocols).map(() => ({ payload: "compact" })));
+  expect(Object.values(protocols)).toEqual(Object.keys(protocols).map(() => ({})));
   expect(choices.filter(({ deltas }) => deltas !== undefined)).toEqual([]);
 });
 
@@ -74,7 +74,7 @@ it("includes hand-made baselines: a priority filter and a code per text", () => 
   expect(byHand.traffic![0]).toContain("2 by priority (37 bytes)");
   // Event labels are assigned afterwards, so a node cannot filter by them.
   expect(textQuestion().protocols["mqtt-urgent"]).toBeUndefined();
-  expect(textQuestion().protocols.coap).toEqual({ delta: 0, payload: "compact" });
+  expect(textQuestion().protocols.coap).toEqual({ delta: 0 });
   expect(textQuestion().protocols.resonance).toMatchObject({ payload: "text" });
   // A code per text is used only if the log's second half has no new text.
   expect(textQuestion({ texts: [...TEXTS, ...TEXTS] }).protocols.coap).toEqual({ delta: 0, payload: "code" });
@@ -91,6 +91,6 @@ it("also tries MQTT-SN and CoAP without suppression", () => {
     ).protocols.coap;
   // `null` sends every message; 0 suppresses repetitions.
   expect(thresholdParameter(question, "coap")!.values).toEqual([null, 0]);
-  expect(coapSettingsFor(0)).toEqual({ delta: 0, payload: "compact" });
-  expect(coapSettingsFor(null)).toEqual({ payload: "compact" });
+  expect(coapSettingsFor(0)).toEqual({ delta: 0 });
+  expect(coapSettingsFor(null)).toEqual({});
 });

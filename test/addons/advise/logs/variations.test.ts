@@ -15,7 +15,7 @@ const world = {
   duration: "5 min",
   nodes: { count: 2, placement: { kind: "line", spacing: "2 m" } },
   channel: { environment: "factory" },
-  radio: { kind: "ieee802154" },
+  radio: { kind: "ieee802154", listening: { kind: "lpl", interval: "125 ms" } },
   sensor: { kind: "vibration", every: "1 min" },
 };
 

@@ -7,10 +7,10 @@ import { describe, expect, it } from "vitest";
 import { meshJson, meshPageAdvice, simulationAnswer } from "../../../../src/addons/advise/mesh/answer.ts";
 import { analyzeSweep } from "../../../../src/addons/advise/mesh/simulation-findings.ts";
 
-/** `pdrs` and `lifeDays` have one value per seed. `load` is the channel load, and `missed` counts misses among a seed's 10 alarms. */
-function arm(protocol, { preset, pdrs, load = 0.1, missed = 0, lifeDays }) {
+/** `pdrs` and `lifeDays` have one value per seed. `load` is the channel load. */
+function arm(protocol, { preset, pdrs, load = 0.1, lifeDays }) {
   const worlds = pdrs.map((deliveryRatio, seed) => ({
-    ...{ deliveryRatio, channelLoad: { mean: load, max: load }, events: 10, missedEvents: missed },
+    ...{ deliveryRatio, channelLoad: { mean: load, max: load } },
     lifeDays: lifeDays && { firstDead: lifeDays[seed] },
   }));
   return {
@@ -60,18 +60,18 @@ describe("the preset", () => {
 
   it("applies to all effects, but a better combination is named", () => {
     const arms = [
-      { preset: "LongFast", pdr: 0.5, fewRelaysPdr: 0.5, missed: 1 },
-      { preset: "MediumFast", pdr: 0.8, fewRelaysPdr: 0.6, missed: 4 },
-      { preset: "MediumSlow", pdr: 0.7, fewRelaysPdr: 0.9, missed: 1 },
-    ].flatMap(({ preset, pdr, fewRelaysPdr, missed }) => [
-      baseline({ preset, pdrs: [pdr, pdr], missed }),
+      { preset: "LongFast", pdr: 0.5, fewRelaysPdr: 0.5 },
+      { preset: "MediumFast", pdr: 0.8, fewRelaysPdr: 0.6 },
+      { preset: "MediumSlow", pdr: 0.7, fewRelaysPdr: 0.9 },
+    ].flatMap(({ preset, pdr, fewRelaysPdr }) => [
+      baseline({ preset, pdrs: [pdr, pdr] }),
       arm("few-relays", { preset, pdrs: [fewRelaysPdr, fewRelaysPdr] }),
-      arm("often", { preset, pdrs: [pdr, pdr], missed: 0 }),
+      arm("often", { preset, pdrs: [pdr, pdr] }),
     ]);
     expect(analyze(...arms)).toMatchObject({
       effects: {
         fewRelays: { outcome: "worse", changed: { pdr: 0.6 }, baseline: { pdr: 0.8 } },
-        frequent: { changed: { missed: 0 }, baseline: { missed: 8, alarms: 20 } },
+        frequent: { changed: { preset: "MediumFast" }, baseline: { preset: "MediumFast" } },
       },
       fewRelaysElsewhere: { preset: "MediumSlow", pdr: 0.9 },
     });
@@ -80,10 +80,9 @@ describe("the preset", () => {
 
 describe("the effect", () => {
   /** Compares a variant with a baseline that has PDRs of 0.5 and 0.6 in its two seeds. */
-  function effectsOf(variant, { baselineMissed = 0, ...results }) {
+  function effectsOf(variant, results) {
     const preset = "LongFast";
-    return analyze(baseline({ preset, pdrs: [0.5, 0.6], missed: baselineMissed }), arm(variant, { preset, ...results }))
-      .effects;
+    return analyze(baseline({ preset, pdrs: [0.5, 0.6] }), arm(variant, { preset, ...results })).effects;
   }
 
   it.each([
@@ -91,33 +90,24 @@ describe("the effect", () => {
     { pdrs: [0.3, 0.4], outcome: "worse" },
     { pdrs: [0.5, 0.61], outcome: "same" },
     { pdrs: [0.4, 0.9], outcome: "uncertain" },
-  ])("of other roles with a PDR of $pdrs is $outcome", ({ pdrs, outcome }) => {
+  ])("of other roles or hourly readings with a PDR of $pdrs is $outcome", ({ pdrs, outcome }) => {
     expect(effectsOf("few-relays", { pdrs }).fewRelays.outcome).toBe(outcome);
     expect(effectsOf("one-router", { pdrs }).router.outcome).toBe(outcome);
+    expect(effectsOf("hourly", { pdrs }).hourly.outcome).toBe(outcome);
   });
 
   it.each([
-    { pdrs: [0.8, 0.9], missed: 2, outcome: "better", by: "pdr" },
-    { pdrs: [0.8, 0.9], missed: 7, outcome: "worse", by: "missed" },
-    { pdrs: [0.5, 0.6], missed: 3, outcome: "same", by: "pdr" },
-  ])("of hourly readings with a PDR of $pdrs and $missed misses is $outcome", ({ pdrs, missed, outcome, by }) => {
-    expect(effectsOf("hourly", { pdrs, missed, baselineMissed: 2 }).hourly).toMatchObject({ outcome, by });
-  });
-
-  it.each([
-    { load: 0.2, missed: 1, outcome: "better" },
+    { load: 0.2, pdrs: [0.5, 0.6], outcome: "better" },
     // At a channel load of 0.25 or more, Meshtastic sends no telemetry.
-    { load: 0.3, missed: 1, outcome: "congested" },
-    { load: 0.2, missed: 6, outcome: "uncertain" },
-    { load: 0.2, missed: 7, outcome: "same" },
-  ])("of frequent readings at a load of $load with $missed misses is $outcome", ({ load, missed, outcome }) => {
-    const { frequent } = effectsOf("often", { pdrs: [0.5, 0.6], load, missed, baselineMissed: 7 });
-    expect(frequent.outcome).toBe(outcome);
+    { load: 0.3, pdrs: [0.5, 0.6], outcome: "congested" },
+    { load: 0.2, pdrs: [0.3, 0.4], outcome: "worse" },
+    { load: 0.2, pdrs: [0.1, 0.7], outcome: "uncertain" },
+  ])("of frequent readings at a load of $load and a PDR of $pdrs is $outcome", ({ load, pdrs, outcome }) => {
+    expect(effectsOf("often", { pdrs, load }).frequent.outcome).toBe(outcome);
   });
 
   it("counts only the seeds that both configurations have", () => {
-    const { frequent } = effectsOf("often", { pdrs: [0.5], missed: 7, baselineMissed: 7 });
-    expect(frequent).toMatchObject({ outcome: "same", baseline: { seeds: 1, missed: 7 } });
+    expect(effectsOf("often", { pdrs: [0.5] }).frequent).toMatchObject({ baseline: { seeds: 1, pdr: 0.5 } });
   });
 
   it("of send-on-delta is decided by lifetime", () => {

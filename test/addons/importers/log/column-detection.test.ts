@@ -1,4 +1,4 @@
-/** Columns excluded as value or node, guessed value columns, and unsupported file types. */
+/** The times, units and status lines of logs with further columns. */
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
@@ -7,24 +7,14 @@ import { lines, type Reading, understood } from "./support.ts";
 
 const json = (make: (reading: Reading) => unknown) => lines((r) => JSON.stringify(make(r)));
 
-describe("a time, counter, ID or receiver column", () => {
+describe("the only column besides the time", () => {
   it.each(["response time (ms)", "particle count", "count", "reading", "humid", "grid", "hopper", "distance", "rssi"])(
-    "is not detected in %s, whose values rise and fall",
+    "is read, even under the heading %s",
     (name) => {
       const log = understood(`time,${name}\n${lines((r) => `${r.iso},${r.value}`)}`);
       expect([log.value, log.warnings]).toEqual([name, []]);
     },
   );
-
-  it.each([
-    ["who", "who"],
-    ["gateway_id", null],
-    ["seq", null],
-    ["fPort", null],
-  ])("is not used as the node column, even if it explains repeated timestamps: %s", (name, node) => {
-    const log = understood(`time,${name},temp\n${lines((r) => `${r.iso},1,${r.value}\n${r.iso},2,${r.value}`)}`);
-    expect(log.node).toBe(node);
-  });
 });
 
 describe("uplinks with a list of receivers", () => {
@@ -35,9 +25,10 @@ describe("uplinks with a list of receivers", () => {
   }));
 
   it("belong to one device, whichever gateway received them", () => {
-    expect(understood(helium)).toMatchObject({ value: "temperature", node: "dev_eui", periodS: 600, otherValues: [] });
-    expect(detectLog(toLogText(helium), "my.json", { node: null }).rows.likelyNodeColumn).toBeUndefined();
-    expect(understood(helium, { node: "id" }).nodes).toHaveLength(3);
+    const hints = { value: "temperature", node: "none", metric: "none" };
+    expect(understood(helium, hints)).toMatchObject({ rows: 12, periodS: 600 });
+    expect(detectLog(toLogText(helium), "my.json", hints).rows.likelyNodeColumn).toBeUndefined();
+    expect(understood(helium, { ...hints, node: "id" }).nodes).toHaveLength(3);
   });
 
   it("use the server's timestamp, even if some gateways add their own", () => {
@@ -47,34 +38,12 @@ describe("uplinks with a list of receivers", () => {
       publishedAt: `${r.iso}Z`,
       object: { temperature: r.value },
     }));
-    expect(understood(text)).toMatchObject({ rows: 12, time: "publishedAt", value: "temperature", nodes: ["probe"] });
-  });
-});
-
-describe("a guessed value column", () => {
-  it("produces a warning that lists the candidates, unless it was requested", () => {
-    const text = `time,field1,field2\n${lines((r) => `${r.iso},${r.value},${r.other}`)}`;
-    expect(understood(text).warnings).toEqual([expect.stringMatching(/--value .*field1, field2/)]);
-    expect(understood(text, { value: "field1" }).warnings).toEqual([]);
+    expect(understood(text, { value: "temperature" })).toMatchObject({ rows: 12, time: "publishedAt" });
   });
 
-  it("is not a distance column next to a gateway ID", () => {
-    const rows = lines((r) => `${r.iso},gw${r.i % 3},${1000 + r.other},${r.value}`);
-    expect(understood(`time,gateway_id,distance,ch A\n${rows}`).value).toBe("ch A");
-  });
-
-  it("can be the RSSI next to a gateway column, with the log's own timestamp", () => {
-    const rows = lines((r) => `${r.iso}Z,${r.date.getTime() / 1000 + 1},gw${r.i % 3},${-r.other}`);
-    const text = `timestamp,rx_time,gateway,rssi\n${rows}`;
-    const warnings = [expect.stringContaining("--value")];
-    expect(understood(text)).toMatchObject({ time: "timestamp", value: "rssi", warnings });
-    expect(understood(text, { value: "rssi" }).warnings).toEqual([]);
-  });
-
-  it("is not the distance to the receiver", () => {
-    const rows = lines((r) => `${r.iso},${48 + r.i / 1e3},${r.value},${45 * r.i}`);
-    const log = understood(`time,rx lat,rx snr,distance(m)\n${rows}`);
-    expect([log.value, log.warnings]).toEqual(["rx snr", [expect.stringContaining("distance(m)")]]);
+  it("use the log's own timestamp beside a time of reception", () => {
+    const rows = lines((r) => `${r.iso}Z,${r.date.getTime() / 1000 + 1},${-r.other}`);
+    expect(understood(`timestamp,rx_time,rssi\n${rows}`, { value: "rssi" }).time).toBe("timestamp");
   });
 });
 
@@ -82,8 +51,8 @@ describe("status and footer lines of a logger", () => {
   it("are not read as nodes or readings", () => {
     const rows = lines((r) => `Tank_T;${r.iso};${r.comma}\nHall_T;${r.iso};${r.comma}`);
     const text = `VarName;TimeString;VarValue\n${rows}$RT_OFF$;2026-03-14T15:00:00;0\n`;
-    expect(understood(text)).toMatchObject({ rows: 24, nodes: ["Tank_T", "Hall_T"], leftOut: 1 });
-    expect(understood(text, { node: null }).min).toBe(21.1);
+    expect(understood(text, { node: "VarName" })).toMatchObject({ rows: 24, nodes: ["Tank_T", "Hall_T"], leftOut: 1 });
+    expect(understood(text, { value: "VarValue", node: null, metric: null }).min).toBe(21.1);
   });
 
   it("do not prevent date detection in a short table", () => {

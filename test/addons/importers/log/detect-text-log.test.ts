@@ -1,9 +1,8 @@
-// Logs whose readings are text messages. The German headers are Zeit (time), Gerät and Maschine (device), Meldung (message),
-// Störung (failure), Schicht (shift) and Druck (pressure). `detect` returns undefined if the file is not a text log.
+// Logs whose readings are text messages. The German headers are Zeit (time), Gerät (device), Meldung (message) and
+// Störung (failure).
 
 import { describe, expect, it } from "vitest";
-import { toLogText } from "../../../../models/data/table/sample.ts";
-import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
+import { messagesOf, questionsOf } from "./support.ts";
 
 const ROWS = [
   "01.03.2026 08:00;Presse 1;Alles in Ordnung;",
@@ -13,50 +12,20 @@ const ROWS = [
   "13.03.2026 08:20;Presse 1;Riemen rutscht durch;Riemen",
   "13.03.2026 08:20;Presse 2;Alles in Ordnung;",
 ];
-const detect = (head: string, rows: readonly string[], hints = {}) =>
-  detectTextLog(toLogText([head, ...rows].join("\n")), "log.csv", hints);
+const detect = (head: string, rows: readonly string[], hints = {}) => messagesOf([head, ...rows].join("\n"), hints);
 
 describe("a text log", () => {
-  it("uses the column with the longest texts as the message, whatever the headers", () => {
-    const log = detect("Zeit;Gerät;Meldung;Störung", ROWS)!;
+  it("has the texts, nodes and events of the named columns", () => {
+    const log = detect("Zeit;Gerät;Meldung;Störung", ROWS, { value: "Meldung", node: "Gerät", event: "Störung" })!;
     expect(log.columns).toEqual({ timestamp: "Zeit", text: "Meldung", node: "Gerät", event: "Störung" });
     // Four distinct messages; three rows have an entry in the event column.
-    expect([log.different, log.eventRowCount, log.first]).toEqual([4, 3, "Alles in Ordnung"]);
+    expect([log.texts.length, log.eventRowCount, log.texts[0]]).toEqual([4, 3, "Alles in Ordnung"]);
     expect(log.recordings.nodes).toHaveLength(2);
   });
 
   it("does not count info and debug rows as events", () => {
     const rows = ["INFO", "alarm", "debug"].map((event, i) => `01.03.2026 08:0${i};Ventil ist undicht;${event}`);
-    expect(detect("Zeit;Meldung;Alarm", rows)!.eventRowCount).toBe(1);
-  });
-
-  it("detects the node column from a German header", () => {
-    const rows = Array.from({ length: 9 }, (_, i) => `13.03.2026 08:0${i};Presse ${i % 2};Ventil ist undicht`);
-    expect(detect("Zeit;Maschine;Meldung", rows)!.columns.node).toBe("Maschine");
-    expect(detect("Zeit;Schicht;Meldung", rows)!.columns.node).toBeUndefined();
-  });
-
-  it("is treated as a numeric log if it has a numeric column, unless the text column is requested", () => {
-    const rows = ROWS.map((row, i) => `${row};${20 + i / 2}`);
-    expect(detect("Zeit;Gerät;Meldung;Störung;Temperatur", rows)).toBeUndefined();
-    expect(detect("Zeit;Gerät;Meldung;Störung;Temperatur", rows, { value: "Meldung" })?.columns.text).toBe("Meldung");
-  });
-
-  it("is not detected in a column of on/off states", () => {
-    const states = ["on", "off", "on", "off"].map((state, i) => `2026-03-01 08:0${i},${state}`);
-    expect(detect("time,state", states)).toBeUndefined();
-  });
-
-  it("is detected by its headers if the messages are codes", () => {
-    const rows = Array.from({ length: 12 }, (_, i) => `2026-03-01 08:${10 + i},Mill ${i % 3},E21${i % 4}`);
-    expect(detect("Time,Machine,Message", rows)?.columns).toMatchObject({ text: "Message", node: "Machine" });
-    expect(detect("Time,Machine,State", rows)).toBeUndefined();
-  });
-
-  it("is still detected if the numeric columns are counters or priorities", () => {
-    const rows = ROWS.map((row, i) => `${row};${i};${i % 3}`);
-    expect(detect("Zeit;Gerät;Meldung;Störung;Id;Priorität", rows)?.columns.text).toBe("Meldung");
-    expect(detect("Zeit;Gerät;Meldung;Störung;Id;Druck", rows)).toBeUndefined();
+    expect(detect("Zeit;Meldung;Alarm", rows, { value: "Meldung", event: "Alarm" })!.eventRowCount).toBe(1);
   });
 
   it("may be a syslog file, whose hosts become the nodes", () => {
@@ -66,7 +35,7 @@ describe("a text log", () => {
     );
     const log = detect(rows[0]!, rows.slice(1))!;
     expect(log.columns).toEqual({ timestamp: "time", text: "text", node: "host", event: undefined });
-    expect([log.rows.nodeNames, log.first]).toEqual([["mill-0", "mill-1", "mill-2"], "plcd[4]: Cycle 0 done, well"]);
+    expect([log.rows.nodeNames, log.texts[0]]).toEqual([["mill-0", "mill-1", "mill-2"], "plcd[4]: Cycle 0 done, well"]);
     expect(log.notes).toEqual([expect.stringMatching(/no year.*2024/)]);
   });
 
@@ -75,11 +44,11 @@ describe("a text log", () => {
       { length: 20 },
       (_, i) => `2026-03-01 08:${10 + i},Oil is ${i % 5},${i % 5 ? "info" : "B2"}`,
     );
-    const unselected = detect("time,message,priority", rows)!;
-    expect([unselected.columns.event, unselected.priority]).toEqual([
-      undefined,
-      { column: "priority", values: ["B2", "info"] },
-    ]);
+    const [question] = questionsOf(["time,message,priority", ...rows].join("\n"), { value: "message", node: "none" });
+    expect(question).toMatchObject({
+      flag: "event",
+      choices: [{ name: "priority", values: ["B2", "info"] }, { name: "none" }],
+    });
     const selected = detect("time,message,priority", rows, { event: "priority = b2" })!;
     expect([selected.columns.event, selected.eventValues, selected.eventRowCount]).toEqual(["priority", ["b2"], 4]);
     expect(() => detect("time,message,priority", rows, { event: "priority=B3" })).toThrow("holds B2, info");
@@ -94,11 +63,11 @@ describe("a text log", () => {
       Array.from({ length: 12 }, (_, i) => `2026-03-01 08:${10 + i},Mill ${i % 3},${of(i)}`);
     const alarms = rows((i) => ["Oil leaks", "Belt slips"][i % 2]!);
     const columns = { timestamp: "Time", text: "Alarm", node: "Machine" };
-    expect(detect("Time,Machine,Alarm", alarms)?.columns).toEqual({ ...columns, event: undefined });
-    expect(detect("Time,Machine,Alarm", alarms, { event: "Alarm" })?.columns).toEqual({ ...columns, event: "Alarm" });
+    expect(detect("Time,Machine,Alarm", alarms, { node: "Machine" }).columns).toEqual(columns);
+    const log = detect("Time,Machine,Alarm", alarms, { node: "Machine", event: "Alarm" });
+    expect([log.columns, log.eventRowCount]).toEqual([{ ...columns, event: "Alarm" }, 12]);
     const coded = rows((i) => `E21${i % 4}`);
-    expect(detect("Time,Machine,Code", coded)?.columns.text).toBe("Code");
-    expect(detect("Time,Machine,Mode", coded)).toBeUndefined();
+    expect(detect("Time,Machine,Mode", coded, { node: "Machine" }).texts).toHaveLength(4);
   });
 
   it("may have its messages in an unnamed last column, as in Windows event exports", () => {
@@ -108,7 +77,8 @@ describe("a text log", () => {
         `${i % 3 ? "Information" : "Error"},03/13/2026 08:${10 + i}:00 AM,Disk,${41 + (i % 2)},The disk is full, again`,
     );
     const quoted = rows.map((row) => row.replace(/The.*/, '"$&"'));
-    const log = detect("Level,Date and Time,Source,Event ID", quoted)!;
-    expect([log.columns.text, log.columns.event, log.priority?.column]).toEqual(["column 5", undefined, "Level"]);
+    const head = "Level,Date and Time,Source,Event ID";
+    const log = detect(head, quoted, { value: "column 5", node: "none", event: "Level=Error" });
+    expect([log.texts.length, log.eventRowCount]).toEqual([2, 4]);
   });
 });

@@ -4,10 +4,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseLogLine } from "../../../../models/data/table/log-lines.ts";
 import { toLogText } from "../../../../models/data/table/sample.ts";
-import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
-import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
+import { detectAnyLog } from "../../../../src/addons/importers/log/detect-log.ts";
+import { messagesOf } from "./support.ts";
 
-const detect = (lines: readonly string[], hints = {}) => detectTextLog(toLogText(lines.join("\r\n")), "a.log", hints)!;
+const detect = (lines: readonly string[], hints = {}) => messagesOf(lines.join("\r\n"), hints);
 const timesMs = (log: ReturnType<typeof detect>) =>
   Array.from(log.recordings.nodes[0]!.timesUs, (us) => Math.floor(us / 1000));
 const padded = (value: number, digits = 2) => String(Math.floor(value)).padStart(digits, "0");
@@ -62,8 +62,8 @@ describe("ESP-IDF's lines", () => {
     const boot = [...ROM, "I (29) boot: compile time 15:40:26", "W (900) fan: slow, 3", "E (1500) fan: stalled, 0"];
     const log = detect([...boot, ...boot], { event: "severity=error" });
     expect([log.rows.values.length, log.rows.untimed?.count, log.eventRowCount]).toEqual([6, 6, 2]);
-    expect(log.first).toBe("boot: compile time 15:40:26");
-    expect(detect(boot).priority?.values.toSorted()).toEqual(["error", "info", "warning"]);
+    expect(log.texts[0]).toBe("boot: compile time 15:40:26");
+    expect(detect(boot).levelQuestion?.choices[0].values?.toSorted()).toEqual(["error", "info", "warning"]);
   });
 
   it.each([
@@ -88,8 +88,10 @@ describe("ESP-IDF's lines", () => {
         .concat("millis,temperature", rows)
         .join("\n"),
     );
-    expect(detectTextLog(text, "a.log")).toBeUndefined();
-    expect(detectLog(text, "a.log").rows.values).toHaveLength(8);
+    expect(detectAnyLog(text, "a.log", {})).toMatchObject({
+      columns: { value: "temperature" },
+      rows: { values: { length: 8 } },
+    });
   });
 });
 

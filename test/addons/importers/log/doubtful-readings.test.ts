@@ -1,45 +1,11 @@
-/** Logs whose columns or times can be read in several ways. The texts are model-written. */
+/** Logs whose times can be read in several ways. The texts are model-written. */
 
 import { describe, expect, it } from "vitest";
-import { toLogText } from "../../../../models/data/table/sample.ts";
-import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
-import { savingsWarnings } from "../../../../src/addons/importers/log/text-log-summary.ts";
+import { messagesOf } from "./support.ts";
 
 const TEXTS = ["Pump has started", "Valve of the north tank is open", "The belt is torn"];
-const detect = (lines, hints = {}) => detectTextLog(toLogText(`${lines.join("\n")}\n`), "plant.log", hints);
+const detect = (lines, hints = {}) => messagesOf(`${lines.join("\n")}\n`, hints);
 const rowsOf = (row) => Array.from({ length: 12 }, (_, at) => row(10 + at, TEXTS[at % 3], at % 3));
-const tableOf = (headings, cells) => [
-  `time,${headings}`,
-  ...rowsOf((m, ...rest) => `2026-03-02 08:${m}:00,${cells(m, ...rest)}`),
-];
-
-describe("columns", () => {
-  it("of codes with blanks are no texts", () => {
-    const log = detect(tableOf("full,wording", (m, text) => `${m}0 : 1,${text}`));
-    expect([log.columns.text, log.otherTexts]).toEqual(["wording", []]);
-  });
-
-  it("of sentences raise a question until one is chosen", () => {
-    const lines = tableOf("cause,action", (_, text, kind) => `${text},${TEXTS[2 - kind]}`);
-    expect(savingsWarnings(detect(lines))).toEqual([expect.stringMatching(/--value cause.*--value action/)]);
-    expect(savingsWarnings(detect(lines, { value: "action" }))).toEqual([]);
-  });
-
-  it.each([
-    ["WarnMsg", ["TRUE"]],
-    ["acknowledged", undefined],
-  ])("of flags under the heading %s offer %j", (heading, alarms) => {
-    const log = detect(tableOf(`text,${heading}`, (_, text, kind) => `${text},${kind === 2 ? "TRUE" : "FALSE"}`));
-    expect(log.offer?.alarms).toEqual(alarms);
-  });
-
-  it("of two flags raise a question, and neither is preferred", () => {
-    const lines = tableOf("text,Service,Trouble", (_, text, kind) => `${text},${kind === 1},${kind === 2}`);
-    expect(detect(lines).offer).toBeUndefined();
-    expect(savingsWarnings(detect(lines))).toEqual([expect.stringMatching(/Service=true.*Trouble=true/)]);
-    expect(savingsWarnings(detect(lines, { event: "Trouble=true" }))).toEqual([]);
-  });
-});
 
 describe("times", () => {
   it.each(["start_time,end_time", "EndTime,StartTime", "stop,start"])("are the starts among %s", (headings) => {

@@ -1,17 +1,17 @@
-// Tables with surplus or empty fields, and logs with rare levels. All rows are model-written.
+// Tables with surplus or empty fields. All rows are model-written.
 
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
-import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
 import { textLogNotes } from "../../../../src/addons/importers/log/text-log-summary.ts";
+import { messagesOf } from "./support.ts";
 
 const TEXTS = ["Mill has stopped now", "Filter is blocked once again", "Door is open"];
 const timeOf = (row: number) => `2026-03-02 08:${10 + row}:00`;
 const linesOf = (lineAt: (row: number) => string) => Array.from({ length: 40 }, (_, row) => lineAt(row)).join("\n");
 const tableOf = (head: string, cellsAt: (row: number) => string) =>
   `time,${head}\n${linesOf((row) => `${timeOf(row)},${cellsAt(row)}`)}`;
-const detect = (text: string) => detectTextLog(toLogText(text), "a.csv")!;
+const detect = (text: string, node = "device") => messagesOf(text, { value: "message", node, event: "none" });
 const soundCells = (row: number) => `${TEXTS[row % 3]},${row % 2 ? "east" : "west"}`;
 
 describe("a row with more fields than headings", () => {
@@ -54,17 +54,11 @@ describe("a table of messages", () => {
 
   it("has no state in a repeat counter", () => {
     const withHeading = (name: string) =>
-      detect(tableOf(`message,${name}`, (row) => `${TEXTS[row % 3]},${1 + (row % 4)}`));
-    expect(withHeading("Count")).toMatchObject({ state: undefined, offer: undefined });
-    expect(withHeading("Mode").state?.column).toBe("Mode");
+      detect(
+        tableOf(`message,${name}`, (row) => `${TEXTS[row % 3]},${1 + (row % 4)}`),
+        "none",
+      ).rows;
+    expect(withHeading("Count").unreadState).toBeUndefined();
+    expect(withHeading("Mode").unreadState?.column).toBe("Mode");
   });
-});
-
-describe("the only level of a log", () => {
-  const withLevel = (level: string) =>
-    detect(linesOf((row) => `${timeOf(row)} ${row % 10 === 5 ? `${level}: ` : ""}${TEXTS[row % 3]}`));
-
-  it("is offered if it is an alarm", () =>
-    expect(withLevel("Error")).toMatchObject({ priority: { column: "severity" }, offer: { alarms: ["error"] } }));
-  it("is not offered if it is routine", () => expect(withLevel("Info").priority).toBeUndefined());
 });

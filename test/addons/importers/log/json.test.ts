@@ -4,8 +4,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRecord } from "../../../../models/data/table/records.ts";
-import { thrownBy } from "../../../input/support.ts";
-import { lines, READINGS, understood } from "./support.ts";
+import { choicesOf, lines, READINGS, understood } from "./support.ts";
 
 // The third key and its value contain braces and a quote, which must not be taken for JSON structure.
 const object = (r: (typeof READINGS)[number]) => ({ time: `${r.iso}Z`, temp: r.value, "a{b": 'x}"' });
@@ -47,9 +46,8 @@ describe("a JSON log", () => {
     ["in a list of one object", [{ channel, feeds: READINGS.map(feed) }]],
   ])("is read where one object holds the list of readings %s", (_, content) => {
     for (const indent of [undefined, 2]) {
-      const log = understood(JSON.stringify(content, undefined, indent));
+      const log = understood(JSON.stringify(content, undefined, indent), { value: "field1" });
       expect([log.rows, log.value, log.node, log.leftOut]).toEqual([12, "field1", null, 0]);
-      expect(log.otherValues).not.toContain("entry_id");
       expect([log.first.time, log.last.time]).toEqual(["2026-03-14T13:00:00Z", "2026-03-14T14:50:00Z"]);
     }
   });
@@ -58,16 +56,18 @@ describe("a JSON log", () => {
     const listOf = (value: "value" | "other") =>
       READINGS.map((r) => ({ ts: r.date.getTime(), value: String(r[value]) }));
     const text = JSON.stringify({ temperature: listOf("value"), humidity: listOf("other") });
-    const { found, expected } = thrownBy(() => understood(text));
-    expect(found).toContain("2 quantities");
-    expect(found).toContain("temperature, humidity");
-    expect(expected).toMatch(/--metric.*--node list/s);
+    expect(choicesOf(text, { value: "value" })).toEqual({ node: ["list", "none"], metric: ["list", "none"] });
     expect(understood(text, { metric: "humidity" })).toMatchObject({ rows: 12, min: 40, max: 44 });
     expect(understood(text, { node: "list" }).nodes).toEqual(["temperature", "humidity"]);
   });
 
-  it("uses the device ID of its uplinks as the node", () => {
-    expect(understood(lines((r) => JSON.stringify(uplink(r))))).toMatchObject({ node: "device_id", nodes: ["loft"] });
+  it("has the device ID of its uplinks as a column", () => {
+    expect(
+      understood(
+        lines((r) => JSON.stringify(uplink(r))),
+        { node: "device_id" },
+      ),
+    ).toMatchObject({ nodes: ["loft"] });
   });
 
   it("takes its columns from all leading objects, named by their last key if that is unique", () => {

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { formatLogSummary } from "../../../../src/addons/importers/log/log-summary.ts";
 import { thrownBy } from "../../../input/support.ts";
-import { lines, understood } from "./support.ts";
+import { choicesOf, lines, understood } from "./support.ts";
 
 /** Drops leading zeros, as simple loggers do: "13:0:0". */
 const unpadded = (clock: string) => clock.split(":").map(Number).join(":");
@@ -81,7 +81,7 @@ describe("a log", () => {
       "with a preamble",
       `Part: DS1922L\nMission Start: Sat Mar 14 13:00:00 UTC 2026\n\nDate/Time,Unit,Value\n${lines((r) => `14/03/2026 ${r.clock},C,${r.value}`)}`,
     ],
-    ["with units in its cells", `Time,T,RH\n${lines((r) => `2026/3/14 ${r.clock},${r.value}℃,${r.other}%`)}`],
+    ["with units in its cells", `Time,T\n${lines((r) => `2026/3/14 ${r.clock},${r.value}℃`)}`],
     [
       "with a repeated header block",
       [0, 6]
@@ -122,15 +122,18 @@ describe("a log", () => {
     expect([log.first.value, log.last.value]).toEqual([21.4, 21.1]);
   });
 
-  it("from a network server uses the device EUI as the node", () => {
+  it("from a network server has a device EUI that can be named as the node", () => {
     const rows = lines((r) => `${r.iso}Z,a84041000181,${r.i + 5},2,-101,${r.value}`);
-    const log = understood(`time,dev_eui,f_cnt,f_port,rssi,temperature\n${rows}`);
+    const log = understood(`time,dev_eui,f_cnt,f_port,rssi,temperature\n${rows}`, {
+      value: "temperature",
+      node: "dev_eui",
+    });
     expect(log).toMatchObject({ rows: 12, periodS: 600, value: "temperature", nodes: ["a84041000181"], warnings: [] });
   });
 
   it("rejects small numbers as timestamps unless the column is requested", () => {
     const text = `time,temp\n${lines((r) => `${r.i},${r.value}`)}`;
-    expect(() => understood(text)).toThrow(/column "time" of my\.csv .* unit .* --timestamp/);
+    expect(choicesOf(text).timestamp).toEqual(expect.arrayContaining(["time (s)", "time (ms)", "time (min)"]));
     expect(understood(text, { timestamp: "time (min)" }).spanS).toBe(660);
     const seconds = understood(text, { timestamp: "time" });
     expect([seconds.spanS, seconds.warnings.join()]).toEqual([11, expect.stringContaining("time (ms)")]);
@@ -208,7 +211,9 @@ describe("a log", () => {
 
   it("treats node names with composed and decomposed accents as equal", () => {
     const names = ["caf\u00e9", "cafe\u0301", "loft"];
-    const log = understood(`time,room,temp\n${lines((r) => `${r.iso},${names[r.i % 3]},${r.value}`)}`);
+    const log = understood(`time,room,temp\n${lines((r) => `${r.iso},${names[r.i % 3]},${r.value}`)}`, {
+      node: "room",
+    });
     expect(log.nodes).toEqual(["caf\u00e9", "loft"]);
   });
 
@@ -268,12 +273,7 @@ describe("a log that cannot be read", () => {
     ["a spreadsheet", "PK\u0003\u0004\u0014\0", /spreadsheet/],
     ["an HTML page", "<!DOCTYPE html><p>", /HTML/],
     ["an ambiguous day and month order", "Date,T\n03/04/2026,1\n04/05/2026,2\n03/06/2026,3\n", /--date-order/],
-    ["words", `time,state\n${lines((r) => `${r.iso},on`)}`, /--value/],
-    [
-      "several quantities",
-      `time,value,unit\n${lines((r) => `${r.iso},${r.value},°C\n${r.iso},${r.other},%`)}`,
-      /--metric/,
-    ],
+    ["a lack of values", `time,state\n${lines((r) => `${r.iso},${r.iso}`)}`, /--value/],
   ])("because of %s gives an error with the cause or remedy and at most three quoted cells", (_, text, pattern) => {
     let message = "";
     try {

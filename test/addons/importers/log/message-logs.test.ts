@@ -4,10 +4,9 @@ import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { draftScenario } from "../../../../src/addons/advise/draft/draft-scenario.ts";
 import { parseEdgeList } from "../../../../src/addons/advise/mesh/parse-mesh.ts";
-import { chooseAlarms } from "../../../../src/addons/importers/log/alarm-offer.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
-import { detectTextLog } from "../../../../src/addons/importers/log/detect-text-log.ts";
 import { detectSensorFormat } from "../../../../src/addons/importers/log/sensor-format.ts";
+import { choicesOf, messagesOf, questionsOf } from "./support.ts";
 
 const TEXTS = ["Work cycle 7 has started", "Coolant is flowing", "Pressure fell to 2 bar in the press"];
 const DAY_S = 86_400;
@@ -29,7 +28,20 @@ function logOf(row: string, head = ""): string {
   });
   return `${head && `${head}\n`}${rows.join("\n")}\n`;
 }
-const detect = (text: string, hints = {}) => detectTextLog(toLogText(text), "a.log", hints)!;
+/** Reads a log. If it asks, the column whose sample has the first text is chosen, and all else is declined. */
+function detect(text: string, hints = {}) {
+  const value = questionsOf(text, hints)
+    .find(({ flag }) => flag === "value")
+    ?.choices.find(({ name, about }) => name === "text" || about.includes(TEXTS[0]))?.name;
+  return messagesOf(text, value === undefined ? hints : { value, node: "none", event: "none" });
+}
+
+/** The values of each column that a log offers for its alarms. */
+function levelsOf(text: string) {
+  const question = questionsOf(text).find(({ flag }) => flag === "event") ?? detect(text).levelQuestion;
+  return question?.choices.map(({ values = [] }) => values.map((value) => value.toLowerCase()));
+}
+
 const spanS = (log: ReturnType<typeof detect>) =>
   Math.max(...log.recordings.nodes.map(({ timesUs }) => timesUs.at(-1)!)) / 1e6;
 
@@ -68,10 +80,10 @@ describe("a log of messages", () => {
     ["Mar %d 06:%m:00,%L,%t", "Time,Level,Content"],
   ])("has its times, texts and levels read from %j", (row, head?: string) => {
     const log = detect(logOf(row, head));
-    expect([log.rows.values.length, log.different, spanS(log)]).toEqual([12, 3, DAY_S + 660]);
-    expect(log.first).toContain(TEXTS[0]);
+    expect([log.rows.values.length, log.texts.length, spanS(log)]).toEqual([12, 3, DAY_S + 660]);
+    expect(log.texts[0]).toContain(TEXTS[0]);
     expect(log.columns).toMatchObject({ node: undefined, event: undefined });
-    expect(log.priority?.values.map((value) => value.toLowerCase())).toEqual(["error", "info"]);
+    expect(levelsOf(logOf(row, head))).toContainEqual(["error", "info"]);
   });
 
   it.each([
@@ -89,30 +101,18 @@ describe("a log of messages", () => {
 
   it("keeps a level that is part of a sentence, and ignores a time that a continuation mentions", () => {
     const log = detect(`${logOf("2026-03-%d 06:%m:00 Connection error on %t")}Expired at 2020-01-01 00:00:00 for good`);
-    expect([log.first, log.rows.untimed?.count]).toEqual([`Connection error on ${TEXTS[0]}`, 1]);
+    expect([log.texts[0], log.rows.untimed?.count]).toEqual([`Connection error on ${TEXTS[0]}`, 1]);
     expect(log.rows.firstUntimed).toEqual({ line: 13, text: "Expired at 2020-01-01 00:00:00 for good" });
   });
 
-  it("takes numbered turbines as nodes, but no templates", () => {
-    const log = detect(
-      logOf("2026-03-%d 06:00:00,%t at %m,%t at %m", "Time,Content,Pattern").replace(
-        / at (\d+)$/gm,
-        (_, m) => ` ${m % 6}`,
-      ),
-    );
-    expect([log.columns.node, log.rows.likelyNodeColumn]).toEqual([undefined, undefined]);
-    expect(detect(logOf("%u,%n,%t", "time,turbine_num,remark")).columns.node).toBe("turbine_num");
-  });
-
   it.each([
-    ["%u,%m,Overheat%n", "time,code,alarm", "--value alarm"],
-    ["%u,2%n.5,%t", "time,temperature,remark", "--value remark"],
-    ["2026-03-%d 06:%m:00 boiler flow temperature 2%n.5", "", "--value text"],
-  ])("is offered beside the numbers of %j", (row, head, flag) => {
+    ["%u,%m,Overheat%n", "time,code,alarm", "alarm"],
+    ["%u,2%n.5,%t", "time,temperature,remark", "remark"],
+    ["2026-03-%d 06:%m:00 boiler flow temperature 2%n.5", "", "text"],
+  ])("is offered beside the numbers of %j", (row, head, value) => {
     const text = logOf(row, head);
-    expect(detect(text)).toBeUndefined();
-    expect(detectLog(toLogText(text), "a.log").notes.join()).toContain(flag);
-    expect(detect(text, { value: flag.split(" ")[1] }).different).toBe(3);
+    expect(choicesOf(text).value).toContain(value);
+    expect(detect(text, { value, node: "none", event: "none" }).texts.length).toBe(3);
   });
 
   it("is sorted if it was joined from two files, unlike readings", () => {
@@ -149,12 +149,6 @@ describe("a log of messages", () => {
     ).toBe(hasNote);
   });
 
-  it("suggests no sparse column as nodes, and no routine level as events", () => {
-    const log = detect(logOf("%u,%t,%L,port%n", "time,text,level,address").replace(/port[12]/g, ""));
-    expect([log.columns.node, log.rows.likelyNodeColumn]).toEqual([undefined, undefined]);
-    expect(log.offer?.alarms).toEqual(["ERROR"]);
-  });
-
   it.each([
     [["Pump alarm:", "Valve state:", "Fan error:"], undefined, 0],
     [["pump alarm:", "valve state:", "all is well"], undefined, 0],
@@ -163,7 +157,7 @@ describe("a log of messages", () => {
   ])("tells hosts from first words in %j", (starts, node, noteCount) => {
     const log = detect(logOf("2026-03-%dT06:%m:00Z @%n %t").replace(/@(\d)/g, (_, n) => starts[n]!));
     expect([log.columns.node, log.notes.length, log.rows.values.length]).toEqual([node, noteCount, 12]);
-    expect(log.first.startsWith(starts[0]!)).toBe(node === undefined);
+    expect(log.texts[0].startsWith(starts[0]!)).toBe(node === undefined);
   });
 
   it("is no list of links, and keeps its own error", () => {
@@ -184,27 +178,9 @@ describe("a log of messages", () => {
   });
 });
 
-it.each([
-  ["warning,error,info", "warning,error"],
-  ["wrn,err,inf", "wrn,err"],
-  ["FATAL,W,I", "FATAL,W"],
-  ["medium,high,low", "medium,high"],
-  ["Stop,Run", "Stop"],
-  ["Warning,Stop,Informational", "Warning,Stop"],
-  ["7,3,2,4,6", "2,3,4"],
-  ["7,5,6", ""],
-  ["debug,info", ""],
-  ["20,50,40,30", "40,50"],
-  ["3,1,2", ""],
-  ["1,0", "1"],
-  ["drift,noise,normal", ""],
-])("offers all alarming values of %s", (values, offered) => {
-  expect(chooseAlarms({ column: "level", values: values.split(",") }).join(",")).toBe(offered);
-});
-
 it("reads Zephyr's microseconds as part of the time, but not a table's next cell", () => {
   const log = detect(logOf("[00:%m:01.123,%n00] <%l> fridge: %t"));
-  expect(log.first).toBe(`<info> fridge: ${TEXTS[0]}`);
+  expect(log.texts[0]).toBe(`<info> fridge: ${TEXTS[0]}`);
   expect(spanS(log)).toBeCloseTo(660.0002, 6);
   expect(spanS(detect(logOf("2026-03-14 00:%m:01.123,%n00,%L,%t")))).toBe(660);
 });

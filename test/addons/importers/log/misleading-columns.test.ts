@@ -12,7 +12,10 @@ describe("a column beside a date", () => {
     ["sunshine hours", (i) => (i * 5) % 11],
     ["duration", (i) => `00:${10 + ((i * 7) % 40)}:00`],
   ])("%s is no time of day", (name, cell) => {
-    const log = understood(`date,temperature,${name}\n${lines(({ i, value }) => `${day(i)},${value},${cell(i)}`)}`);
+    const log = understood(`date,temperature,${name}\n${lines(({ i, value }) => `${day(i)},${value},${cell(i)}`)}`, {
+      value: "temperature",
+      node: "none",
+    });
     expect(log).toMatchObject({ time: "date", periodS: 86_400 });
   });
 
@@ -31,8 +34,9 @@ describe("rows in no order", () => {
     ["dates", ({ iso }) => iso],
     ["epoch times", ({ date }) => date.getTime() / 1000],
   ])("with %s are read as if they were sorted", (_, time) => {
-    expect(understood(write(shuffled, time))).toEqual(understood(write(READINGS, time)));
-    expect(understood(write(shuffled, time))).toMatchObject({ nodes: ["a", "b", "c"], periodS: 600, spanS: 6600 });
+    const read = (readings) => understood(write(readings, time), { node: "device" });
+    expect(read(shuffled)).toEqual(read(READINGS));
+    expect(read(shuffled)).toMatchObject({ nodes: ["a", "b", "c"], periodS: 600, spanS: 6600 });
   });
 });
 
@@ -53,11 +57,6 @@ describe("--value all", () => {
     const text = `time,p-1,p-2\n${lines(({ iso, value }) => `${iso},${value.toExponential(2).replace("e+", "E+0")},${value}`)}`;
     expect(understood(text, { value: "all" })).toMatchObject({ nodes: ["p-1", "p-2"], rows: 24, warnings: [] });
   });
-
-  it("names the numeric columns that it leaves out", () => {
-    const text = `time,temp 1,temp 2,humidity\n${lines(({ iso, value, other }) => `${iso},${value},${value},${other}.5`)}`;
-    expect(understood(text, { value: "all" }).warnings).toEqual([expect.stringContaining("humidity")]);
-  });
 });
 
 it("takes names that differ in the kind of space for one node", () => {
@@ -65,34 +64,7 @@ it("takes names that differ in the kind of space for one node", () => {
   expect(understood(`time,node,value\n${rows}`).nodes).toHaveLength(2);
 });
 
-describe("the reading", () => {
-  it("is not a column that rises with the time", () => {
-    expect(understood(`time,jd,turb\n${lines(({ i, iso, value }) => `${iso},${73.5 + i / 144},${value}`)}`).value).toBe(
-      "turb",
-    );
-  });
-
-  it("is not constant for each node", () => {
-    const rows = lines(({ i, iso, value }) => `${iso},n${i % 2},${100.5 + (i % 2)},${value}`);
-    expect(understood(`time,node,distance,temperature\n${rows}`).value).toBe("temperature");
-  });
-});
-
 it.each(["device_id", "Sensor Name", "dev_eui", "station"])("positions are named by %s, as in logs", (heading) => {
   const text = `${heading},platform,lat,lng\nroof-a,indoor,46.51,6.62\nroof-b,NA,46.52,6.63\n`;
   expect(parsePositions(text, "places.csv").map(({ name }) => name)).toEqual(["roof-a", "roof-b"]);
-});
-
-describe("a rising column", () => {
-  it.each<[string, (i: number) => number, string]>([
-    ["T,p", (i) => 11 + i / 4, "T"],
-    ["RH,p", (i) => 40 + i / 2, "RH"],
-    ["T,p", (i) => 600 * i, "p"],
-    ["payload,rx snr", (i) => (i < 5 ? i + 1 : i + 3), "rx snr"],
-    ["payload,rx snr", (i) => 11 + i / 4, "payload"],
-  ])("is the reading unless it counts time or packets: %s", (names, rising, value) => {
-    expect(understood(`date,${names}\n${lines(({ iso, i, other }) => `${iso},${rising(i)},${other}`)}`).value).toBe(
-      value,
-    );
-  });
 });

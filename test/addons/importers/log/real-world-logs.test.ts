@@ -2,9 +2,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
-import { summarizeLog } from "../../../../src/addons/importers/log/log-summary.ts";
+import { detectAnyLog } from "../../../../src/addons/importers/log/detect-log.ts";
+import { type LogSummary, summarizeLog } from "../../../../src/addons/importers/log/log-summary.ts";
+import { OpenQuestionsError } from "../../../../src/addons/importers/log/open-questions.ts";
 import { LogError } from "../../../../src/input/log/log-error.ts";
+import type { LogHints } from "../../../../src/input/log/log-hints.ts";
 import { openLog } from "../../../../src/platform/node/open-log.ts";
 
 interface Instant {
@@ -29,16 +31,35 @@ const expected: [string, Expected][] = isThere
   ? Object.entries(JSON.parse(readFileSync(list, "utf8")))
   : [["none", { rows: 0 }]];
 
+/** The summaries of a log under every combination of the columns that it offers. */
+function readEveryWay(name: string, hints: LogHints = {}): LogSummary[] {
+  try {
+    const log = detectAnyLog(openLog(join(folder!, name)), name, hints);
+    return "texts" in log ? [] : [summarizeLog(log)];
+  } catch (error) {
+    if (!(error instanceof OpenQuestionsError)) throw error;
+    const [{ flag, choices }] = error.questions;
+    if (flag !== "value" && flag !== "node")
+      return flag === "metric" || flag === "event" ? readEveryWay(name, { ...hints, [flag]: "none" }) : [];
+    return choices.flatMap((choice) => readEveryWay(name, { ...hints, [flag]: choice.name }));
+  }
+}
+
 describe.skipIf(!isThere)(`real-world logs ${HERE}`, () => {
   it.each(expected)("%s", (name, { rows, first, last, spanS, refusalIsFine }) => {
-    let log: ReturnType<typeof summarizeLog>;
+    let logs: LogSummary[];
     try {
-      log = summarizeLog(detectLog(openLog(join(folder!, name)), name));
+      logs = readEveryWay(name);
     } catch (error) {
       // An error passes only if expected.json allows it for this file, and only as a LogError.
       expect([refusalIsFine, error instanceof LogError]).toEqual([true, true]);
       return;
     }
+    if (refusalIsFine && logs.length !== 1) return;
+    // The meant columns must be among those offered.
+    const isMeant = (one: LogSummary) => one.first.value === first?.value && one.first.node === (first.node ?? null);
+    const log = logs.find(isMeant) ?? logs[0];
+    const soleName = logs.length === 1 && first?.node === last?.node ? (first?.node ?? null) : null;
     expect(log.rows).toBe(rows);
     if (spanS !== undefined) expect(log.spanS).toBe(spanS);
     for (const [found, reference] of [
@@ -46,7 +67,8 @@ describe.skipIf(!isThere)(`real-world logs ${HERE}`, () => {
       [log.last, last],
     ] as const) {
       if (reference === undefined) continue;
-      expect([found.value, found.node]).toEqual([reference.value, reference.node ?? null]);
+      // A column with a single name is not read unasked.
+      expect([found.value, found.node ?? soleName]).toEqual([reference.value, reference.node ?? null]);
       expect(Math.abs(Date.parse(found.time) - Date.parse(reference.time))).toBeLessThan(200);
     }
   });

@@ -10,7 +10,7 @@ const range = (from: number, to: number) => Array.from({ length: to - from }, (_
 const logOf = (header: string, rows: readonly string[]) => toLogText([header, ...rows].join("\n"));
 
 function read(header: string, rows: readonly string[]) {
-  const log = detectLog(logOf(header, rows), "a.csv");
+  const log = detectLog(logOf(header, rows), "a.csv", { value: "temp", node: /node|whereabouts/.exec(header)?.[0] });
   return {
     repeated: log.rows.repeated.count,
     nodes: log.recordings.nodes.map(({ timesUs, values }) => [timesUs, values]),
@@ -59,6 +59,32 @@ describe("overlapping exports", () => {
     const rows = [...range(0, 20), ...range(18, 30)].map((i) => `${time(i)},${text}${i % 7}`);
     const { data } = inspectLogText(logOf(header, rows), "a.csv", {});
     expect(data).toMatchObject({ rows: 30, diagnostics: [{ code: "rows-repeated", values: { count: 2 } }] });
+  });
+});
+
+describe("the period", () => {
+  const rowsOf = (stepMs: number, copies: number, length: number) => {
+    const stamp = (i: number) => new Date(1_776_000_000_007 + i * stepMs).toISOString().slice(0, length);
+    return range(0, 40).flatMap((i) => range(0, copies).map(() => `${stamp(i)},${i % 7}.5`));
+  };
+  const periodS = (...log: Parameters<typeof rowsOf>) =>
+    detectLog(logOf("time,temp", rowsOf(...log)), "a.csv").recordings.periodUs / 1e6;
+
+  it.each([2, 3, 12])("is that of the file's own times if each line is written %i times", (copies) => {
+    expect([periodS(50_000, copies, 23), periodS(50_000, copies, 19)]).toEqual([50, 50]);
+  });
+
+  it.each([
+    [50_000, 2, ["log-reading"]],
+    [100, 1, []],
+  ])("of %i ms with %i copies of each line has the warnings %j", (stepMs, copies, codes) => {
+    const { diagnostics } = inspectLogText(logOf("time,temp", rowsOf(stepMs, copies, 19)), "a.csv", {}).data;
+    const ofBursts = diagnostics.filter(({ code, level }) => code === "log-reading" && level === "warning");
+    expect(ofBursts.map(({ code }) => code)).toEqual(codes);
+  });
+
+  it("divides the step of a clock that is coarser than the sampling", () => {
+    expect(periodS(100, 1, 19)).toBe(0.1);
   });
 });
 

@@ -2,15 +2,18 @@
 
 import { describe, expect, it } from "vitest";
 import { readRows } from "../../../../src/addons/recordings/models/recording/rows.ts";
-import { lines, understood } from "./support.ts";
+import { choicesOf, lines, understood } from "./support.ts";
 
 // `lines` writes one row for each of 12 readings with index `r.i`; `understood` detects the log's format and returns a summary.
 const isOpen = (r) => r.i % 4 === 1;
 const payload = (r) => ({ last_seen: `${r.iso}Z`, battery: 97, contact: !isOpen(r), linkquality: 90 + (r.i % 7) });
 
 describe("a binary state column", () => {
-  it("is preferred to link quality as the value column", () => {
-    const log = understood(lines((r) => JSON.stringify(payload(r))));
+  it("is read from JSON", () => {
+    const log = understood(
+      lines((r) => JSON.stringify(payload(r))),
+      { value: "contact", node: "none" },
+    );
     expect(log).toMatchObject({ value: "contact", node: null, rows: 12, min: 0, max: 1, first: { value: 1 } });
     expect(log.warnings).toEqual([expect.stringMatching(/"contact".* 0 .*false.* 1 .*true/)]);
   });
@@ -26,9 +29,9 @@ describe("a binary state column", () => {
     expect(log).toMatchObject({ value: "shed", rows: 11, empty: 1, first: { value: 0 }, max: 1 });
   });
 
-  it("is not preferred to a numeric quantity unless it is requested", () => {
+  it("is offered beside a numeric quantity", () => {
     const text = `time,contact,temp\n${lines((r) => `${r.iso},${isOpen(r)},${r.value}`)}`;
-    expect(understood(text).value).toBe("temp");
+    expect(choicesOf(text).value).toEqual(["contact", "temp"]);
     expect(understood(text, { value: "contact" }).max).toBe(1);
   });
 });

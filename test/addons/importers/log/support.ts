@@ -1,12 +1,41 @@
 /** Helpers that build logs and detect their format. */
 
 import { toLogText } from "../../../../models/data/table/sample.ts";
-import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
+import { detectAnyLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import { type LogSummary, summarizeLog } from "../../../../src/addons/importers/log/log-summary.ts";
+import { OpenQuestionsError } from "../../../../src/addons/importers/log/open-questions.ts";
+import type { DetectedTextLog } from "../../../../src/addons/importers/log/read-messages.ts";
+import type { ColumnQuestion } from "../../../../src/input/log/column-question.ts";
 import type { LogHints } from "../../../../src/input/log/log-hints.ts";
 
 export function understood(text: string, hints: LogHints = {}): LogSummary {
-  return summarizeLog(detectLog(toLogText(text), "my.csv", hints));
+  const log = detectAnyLog(toLogText(text), "my.csv", hints);
+  if ("texts" in log) throw new Error("The log was read as messages.");
+  return summarizeLog(log);
+}
+
+/** Reads a log that must be taken for messages. */
+export function messagesOf(text: string, hints: LogHints = {}): DetectedTextLog {
+  const log = detectAnyLog(toLogText(text), "my.log", hints);
+  if (!("texts" in log)) throw new Error("The log was read as readings.");
+  return log;
+}
+
+/** The open questions of a log; none if it is read. */
+export function questionsOf(text: string, hints: LogHints = {}): readonly ColumnQuestion[] {
+  try {
+    detectAnyLog(toLogText(text), "my.csv", hints);
+    return [];
+  } catch (error) {
+    if (error instanceof OpenQuestionsError) return error.questions;
+    throw error;
+  }
+}
+
+/** The names of each question's choices, by its flag. */
+export function choicesOf(text: string, hints: LogHints = {}): Record<string, string[]> {
+  const questions = questionsOf(text, hints);
+  return Object.fromEntries(questions.map(({ flag, choices }) => [flag, choices.map(({ name }) => name)]));
 }
 
 const HOUR = [21.4, 21.6, 21.9, 22.3, 22.8, 23.1, 22.9, 22.4, 21.8, 21.5, 21.2, 21.1];

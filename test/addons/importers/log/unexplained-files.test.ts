@@ -1,11 +1,14 @@
 /** A reader takes no guess that leaves most of a file unexplained. */
+
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { neighbourMesh } from "../../../../models/data/site/neighbour-table.ts";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { TrackFile } from "../../../../models/mobility/track-file.ts";
-import { detectLog, detectTextLog, importTracks } from "../../../../src/addons/importers/api.ts";
+import { importTracks } from "../../../../src/addons/importers/api.ts";
+import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import { readRows } from "../../../../src/addons/recordings/models/api.ts";
+import { choicesOf, messagesOf } from "./support.ts";
 
 const at = (second: number) => new Date(Date.UTC(2026, 4, 4, 6, 0, second)).toISOString();
 const jsonLines = (count: number, recordOf: (i: number) => object) =>
@@ -45,20 +48,26 @@ describe("a list in a JSON record", () => {
 });
 
 describe("a journal with two times", () => {
-  const timesOf = (rows: readonly string[]) => {
+  const timesOf = (rows: readonly string[], endTime?: string) => {
     const text = ["State,Raised,Ended,Text", ...rows].join("\n");
-    const { recordings } = detectTextLog(toLogText(text), "a.csv", { event: "State=1" })!;
+    const { recordings } = messagesOf(text, { value: "Text", event: "State=1", endTime });
     return Array.from(recordings.nodes[0].timesUs, (us) => us / 1e6);
   };
   const alarms = [0, 100, 200, 300].map((startS) => ({ startS, text: `The hopper of line ${startS} is empty` }));
 
-  it("sends an all-clear at its own time, even if its alarm precedes the log", () => {
+  it("sends an all-clear at its own time on request, even if its alarm precedes the log", () => {
     const old = `0,${at(-300_000)},${at(-10)},The oil is too hot`;
     const pairs = alarms.flatMap(({ startS, text }) => [
       `1,${at(startS)},,${text}`,
       `0,${at(startS)},${at(startS + 30)},${text}`,
     ]);
-    expect(timesOf([old, ...pairs])).toEqual([0, 10, 40, 110, 140, 210, 240, 310, 340]);
+    expect(timesOf(pairs).map(Math.floor)).toEqual([0, 0, 100, 100, 200, 200, 300, 300]);
+    expect(timesOf([old, ...pairs], "Ended")).toEqual([0, 10, 40, 110, 140, 210, 240, 310, 340]);
+  });
+
+  it("refuses a column without end times", () => {
+    const rows = alarms.map(({ startS, text }) => `1,${at(startS)},soon,${text}`);
+    expect(() => timesOf(rows, "Ended")).toThrow("no row of my.log with an end time");
   });
 
   it("keeps the starts where each alarm has one row", () => {
@@ -94,6 +103,6 @@ it("reads numbers that have labels as readings, and not as texts that a mask wou
     (_, i) => `${1638202643 + 30 * i} Humidity=${60 + (i % 3)} and Temp=17.${i % 10} C`,
   );
   const log = toLogText(lines.join("\n"));
-  expect(detectTextLog(log, "a.log")).toBeUndefined();
-  expect([...detectLog(log, "a.log", { value: "column 4" }).rows.values.slice(0, 2)]).toEqual([17, 17.1]);
+  expect(choicesOf(lines.join("\n")).value).toEqual(["column 2", "column 4", "text"]);
+  expect([...detectLog(log, "a.log", { value: "column 4", node: "none" }).rows.values.slice(0, 2)]).toEqual([17, 17.1]);
 });

@@ -17,6 +17,7 @@ import { compare, POLICIES } from "../../../../study/comparison-policies.ts";
 import { LIFE_HORIZON_YEARS } from "../../../../study/conclusion/index.ts";
 import { formatCostRange, formatMissedCi, worstCaseNote } from "../../../../views/protocols/metric-text.ts";
 import { assumedLines, boardCaveats, boardName } from "../assumptions.ts";
+import { namesNoAlarm } from "../question.ts";
 import { thresholdText } from "../recommendation-text.ts";
 import { selfDischargeNotes } from "../self-discharge.ts";
 import type { ExcludedRadio, RadioRanking, Reversal } from "./comparison.ts";
@@ -141,7 +142,7 @@ function basisLines(trials: readonly RadioTrial[]): readonly string[] {
   return [
     `Lifetimes are projected from at least ${simulated} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
     ...alarmNotes(trials),
-    "Range is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
+    "Range is computed for one link from the assumed path loss. The network was not simulated at that distance.",
   ];
 }
 
@@ -169,10 +170,11 @@ function formatPrice(price: Price | null): string {
 
 type RadioColumn = readonly [heading: string, cell: (trial: RadioTrial) => string];
 
+const MISSED = "missed alarms";
 const RESULTS: readonly RadioColumn[] = [
   ["protocol", ({ summary }) => summary.named.name],
   ["lifetime", ({ summary, recommendation }) => formatCostRange(summary, recommendation.metric)],
-  ["missed alarms", ({ summary }) => formatMissedCi(summary.missed)],
+  [MISSED, ({ summary }) => formatMissedCi(summary.missed)],
   ["range", ({ reachM }) => (reachM < 1000 ? `${reachM} m` : `${reachM / 1000} km`)],
 ];
 const HARDWARE: readonly RadioColumn[] = [
@@ -182,7 +184,8 @@ const HARDWARE: readonly RadioColumn[] = [
   ["price", (trial) => formatPrice(pricesOf(trial).gateway)],
 ];
 
-function radioTable(id: string, columns: readonly RadioColumn[], trials: readonly RadioTrial[]): Table {
+function radioTable(id: string, all: readonly RadioColumn[], trials: readonly RadioTrial[]): Table {
+  const columns = all.filter(([title]) => title !== MISSED || !trials.every(({ question }) => namesNoAlarm(question)));
   const rows = trials.map((trial) => [trial.technology.name, ...columns.map(([, cell]) => cell(trial))] as const);
   return simpleTable(id, ["radio", ...columns.map(([title]) => textColumn(title))], rows);
 }

@@ -97,7 +97,7 @@ export interface RadioListeners {
  * @throws {ScenarioError} if no radio is usable
  */
 export async function compareRadios(
-  { drafted, deployment, mayMiss, alike }: LogQuestion,
+  { drafted, deployment, mayMiss }: LogQuestion,
   runner: StageRunner,
   { onLeftOut }: RadioListeners = {},
 ): Promise<RadioRanking> {
@@ -131,7 +131,7 @@ export async function compareRadios(
   trials.sort((a, b) => compareLifetimes(a.life, b.life, POLICIES.exact));
   const [first] = trials;
   const selected = first?.life.meetsTarget ? trials.filter(({ life }) => compareLifetimes(first.life, life) === 0) : [];
-  const defaults = first === undefined ? [] : listAssumptions(first.question, deployment, alike);
+  const defaults = first === undefined ? [] : listAssumptions(first.question, deployment);
   // The table already lists the boards.
   const assumed = defaults.filter(([, flag]) => flag !== "--board");
   return { trials, selected, leftOut, reversals: findReversals(trials, selected), assumed };

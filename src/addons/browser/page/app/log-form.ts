@@ -31,7 +31,7 @@ export class FieldSet {
   }
 
   set(name: string, value: string): void {
-    this.#inputs.get(name)!.value = value;
+    this.#inputs.get(name)!.value = (name === "date-order" && VALUE_ALIASES[value]) || value;
   }
 
   setPlaceholder(name: string, text: string): void {
@@ -85,11 +85,17 @@ export const LOG_FORMAT_FIELDS: readonly FormField[] = [
   { name: "value", label: "Column of the reading", width: "9rem" },
   { name: "node", label: "Column of the sensors’ names", width: "9rem" },
   { name: "event", label: "Marker for messages that must not be missed", example: "priority=high", width: "10rem" },
+  { name: "end-time", label: "Column of the all-clears’ own times", width: "9rem" },
   { name: "metric", label: "Quantity, where one column has several", width: "9rem" },
   {
     name: "date-order",
     label: "03/04 is",
-    options: { "": "detect", "day-month-year": "in April", "month-day-year": "in March" },
+    options: {
+      "": "detect",
+      "day-month-year": "in April",
+      "month-day-year": "in March",
+      "year-month-day": "year and month",
+    },
   },
   { name: "timezone", label: "Time zone", example: "Europe/Berlin", width: "10rem" },
   { name: "decimal", label: "1.234 is", options: { "": "detect", point: "between 1 and 2", comma: "above 1000" } },
@@ -100,7 +106,11 @@ const FIELDS_BY_NAME = new Map(
 );
 
 /** Field values for command-line abbreviations. */
-const VALUE_ALIASES: { readonly [match: string]: string } = { dmy: "day-month-year", mdy: "month-day-year" };
+const VALUE_ALIASES: { readonly [match: string]: string } = {
+  dmy: "day-month-year",
+  mdy: "month-day-year",
+  ymd: "year-month-day",
+};
 /** An option with its value, if any: "all" is a value, but "changes" in "--timezone changes nothing" is not. */
 const OPTION_PATTERN =
   /--([a-z]+(?:-[a-z]+)*)(?: ("[^"]+"|(?:'[^']*'|\\')+|all|dmy|mdy|point|comma|[A-Z]+\b(?!\/)|[A-Z]\w+\/\w+))?/g;

@@ -1,7 +1,7 @@
 /** View of an uploaded log: a form about the deployment, the advice, and how the log was parsed. */
 
 import { formatCountOf } from "../../../../../models/base/number-format.ts";
-import { button, make } from "../dom.ts";
+import { make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { EngineResponse, LogDescription, UploadedLog } from "../messages.ts";
 import { type AdviceFollowUp, AdviceSession } from "./advice-session.ts";
@@ -14,6 +14,7 @@ import {
   LOG_FORMAT_FIELDS,
   optionsToFieldNames,
 } from "./log-form.ts";
+import { createQuestionForm } from "./log-questions.ts";
 
 /**
  * Mounts the view.
@@ -46,12 +47,13 @@ export function mountLogView(
   let stopReading = (): void => {};
   const currentLog = (): UploadedLog => ({ ...log, hints: toParseOptions(formatFields.values) });
   const parseDetails = new ParseDetailsView(formatFields);
-  const readAll = button("Each column is a sensor", () => {
-    formatFields.set("value", "all");
+  const questions = make("div");
+  const onAnswers = (answers: FormValues): void => {
+    for (const [name, value = ""] of Object.entries(answers)) formatFields.set(name, value);
     inspect();
-  });
-  const showSummary = ({ gist = "", sensors, hasUnreadColumns }: LogDescription): void => {
-    summary.replaceChildren(gist, ...(hasUnreadColumns ? [" Other similar columns are omitted. ", readAll] : []));
+  };
+  const showSummary = ({ gist = "", sensors }: LogDescription): void => {
+    summary.textContent = gist;
     deployment.setPlaceholder("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
     if (!form.hidden) return;
     form.hidden = false;
@@ -61,12 +63,14 @@ export function mountLogView(
     stopReading();
     advice.stop();
     showErrors([]);
+    questions.replaceChildren();
     stopReading = engine.ask({ kind: "inspect", log: currentLog() }, (answer) => {
       if (answer.kind === "inspected") showSummary(answer);
       if (answer.kind === "refused") {
         summary.textContent = "";
         form.hidden = true;
-        showErrors(answer.problems);
+        if (answer.questions === undefined) showErrors(answer.problems);
+        else questions.append(createQuestionForm(answer.questions, onAnswers));
       }
       parseDetails.handleResponse(answer);
     });
@@ -78,7 +82,7 @@ export function mountLogView(
     advice.ask({ log: currentLog(), input: toAdviceOptions({ ...deployment.values, ...advanced.values }), unit });
   });
   const title = make("h2", {}, example?.title ?? log.name);
-  container.replaceChildren(title, summary, form, errorLine, parseDetails.element, advice.element);
+  container.replaceChildren(title, summary, questions, form, errorLine, parseDetails.element, advice.element);
   inspect();
   return () => {
     stopReading();
@@ -106,8 +110,8 @@ function createForm(presets: FormValues) {
 
 function toParseOptions(values: FormValues): UploadedLog["hints"] {
   const { timestamp, value, node, event, metric, timezone, decimal } = values;
-  const hints = { timestamp, value, node, event, metric, timezone, decimal, dateOrder: values["date-order"] };
-  return hints as UploadedLog["hints"];
+  const hints = { timestamp, value, node, event, metric, timezone, decimal };
+  return { ...hints, endTime: values["end-time"], dateOrder: values["date-order"] } as UploadedLog["hints"];
 }
 
 function toAdviceOptions(values: FormValues) {
@@ -132,7 +136,7 @@ class ParseDetailsView {
 
   handleResponse(answer: EngineResponse): void {
     if (answer.kind === "inspected") this.#show(answer.text, answer.notes);
-    if (answer.kind === "refused") this.#promptForFormat(answer.problems);
+    if (answer.kind === "refused") this.#promptForFormat(answer.questions ? [] : answer.problems);
   }
 
   #show(text: string, notes: readonly string[]): void {

@@ -24,7 +24,7 @@ import {
   type Stage,
   tableColumns,
 } from "../../../advise/page-api.ts";
-import type { LogSummary, TextLogInspection } from "../../../importers/api.ts";
+import { type LogSummary, OpenQuestionsError, type TextLogInspection } from "../../../importers/api.ts";
 import { pageScenario } from "../../embed/page-scenario.ts";
 import { setFiles } from "../../platform/node/fs.ts";
 import { Refusal } from "../../platform/refusal.ts";
@@ -68,7 +68,8 @@ export async function handleUploadRequest(
     } else await advise(request, respond, end);
     respond({ kind: "done" });
   } catch (error) {
-    respond({ kind: "refused", problems: toProblemMessages(asRefusal(error)) });
+    const questions = error instanceof OpenQuestionsError && { questions: error.questions };
+    respond({ kind: "refused", problems: toProblemMessages(asRefusal(error)), ...questions });
   }
 }
 
@@ -80,32 +81,25 @@ function listScenarioFiles(text: string) {
 }
 
 function inspect({ name, text, hints }: UploadedLog): LogDescription {
-  const {
-    data: summary,
-    answer,
-    warnings: notes,
-    isValueGuessed = false,
-  } = inspectLogText(toLogText(text), name, hints);
+  const { data: summary, answer, warnings: notes } = inspectLogText(toLogText(text), name, hints);
   return {
     text: answerText(answer),
     notes,
-    ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary, isValueGuessed)),
+    ...("texts" in summary ? summarizeTexts(summary) : summarizeReadings(summary)),
   };
 }
 
-function summarizeReadings(log: LogSummary, isGuess: boolean): Omit<LogDescription, "text" | "notes"> {
+function summarizeReadings(log: LogSummary): Omit<LogDescription, "text" | "notes"> {
   const { rows, nodes, value, unit, metric, spanS, periodS, min, max } = log;
   const sensors = nodes.length;
   const subject = sensors > 1 ? `${count(sensors)} sensors` : (metric ?? value);
   const inUnit = unit === null ? "" : ` ${unit}`;
   const span = duration(spanS < 3600 ? spanS : Math.round(spanS / 60) * 60);
   // The column is named already if it is the subject; several columns are one sensor each.
-  const isShown = isGuess || (sensors > 1 && log.node !== null);
-  const column = isShown ? ` The column read is “${value}”${isGuess ? ", which is a guess" : ""}.` : "";
+  const column = sensors > 1 && log.node !== null ? ` The column read is “${value}”.` : "";
   return {
     gist: `${count(rows)} readings of ${subject} over ${span}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.${column}`,
     ...(sensors > 0 && { sensors }),
-    hasUnreadColumns: log.alikeValues.length > 1,
   };
 }
 
@@ -129,8 +123,8 @@ async function advise({ log, input, unit }: AdviceRequest, respond: Respond, end
   if (input.time !== undefined) setTimeout(() => end.abort(), parsed.timeS * 1000);
   const source = { path: log.name, text: log.text, hints: log.hints, unit, folder: "/" };
   // The page has already shown how the log was parsed.
-  const draft = readLog(source, input.nodes, () => {});
-  const question = openLogQuestion(source, draft, parsed, (words) => respond({ kind: "found", words }));
+  const draft = readLog(source, () => {});
+  const question = openLogQuestion(draft, parsed, (words) => respond({ kind: "found", words }));
   setFiles({ [log.name]: log.text });
   const runner = new MemoryStageRunner({
     executor: parallelExecutor({ [log.name]: log.text }),

@@ -3,7 +3,7 @@ import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { sumBy } from "../../../../../models/base/sums.ts";
 import { US_PER_DAY, US_PER_S } from "../../../../../models/base/units.ts";
 import { localToUtcUs, parseZoneOffsets, type ZoneOffset } from "../../../../../models/data/table/timestamp.ts";
-import type { TableFormat } from "../table/format.ts";
+import { isLineFormat, type TableFormat } from "../table/format.ts";
 import { LineTally } from "../table/line-tally.ts";
 import type { Rows } from "./rows.ts";
 
@@ -20,8 +20,10 @@ export interface Recordings {
   readonly nodes: readonly Recording[];
   /** The instant of time 0, µs since the Unix epoch. */
   readonly originUs: number;
-  /** Median (lower middle) interval between a node's samples, after spreading duplicates and ignoring late samples. */
+  /** Median (lower middle) interval between a node's samples, without late ones. Equal times shorten it only if the clock is coarse. */
   readonly periodUs: number;
+  /** Whether timestamps follow each other as closely as the clock can show, so that rows which share one are faster samples. */
+  readonly isClockCoarse: boolean;
   /** Samples with an older timestamp than the previous one; placed 1 µs after it. */
   readonly outOfOrder: LineTally;
   /** Samples with a duplicate timestamp; spread over the timestamp resolution. */
@@ -55,7 +57,7 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
   const resolutionUs = resolutionOf(rows.timesUs, format);
   const offsets = parseZoneOffsets(format?.zone ?? []);
   if (offsets.length > 0) for (const { timesUs } of parts) toInstants(timesUs, offsets);
-  const areUndatedLines = format?.separator === "lines" && !isDated;
+  const areUndatedLines = isLineFormat(format?.separator) && !isDated;
   const join = (timesUs: Float64Array): readonly number[] => {
     if (areUndatedLines || format?.time.startsWith("elapsed")) return joinRestarts(timesUs, areUndatedLines);
     return rows.areMessages ? joinDatedBoots(timesUs, format?.separator === "lines") : [];
@@ -82,10 +84,14 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
   const { outOfOrder, duplicates, backwards, forwardSteps } = line;
   if (backwards * 2 > rows.timesUs.length) throw orderError(backwards, fileName);
   if (forwardSteps === 0) throw noStepsError(rows.timesUs.length, fileName);
+  const writtenStepUs = line.medianWrittenStepUs();
+  const isClockCoarse = writtenStepUs <= resolutionUs;
   return {
     nodes: parts,
     originUs,
-    periodUs: line.medianStepUs(),
+    // Messages have no period; this one only ends the last of them.
+    periodUs: isClockCoarse || rows.areMessages ? line.medianStepUs() : writtenStepUs,
+    isClockCoarse,
     outOfOrder,
     duplicates,
     restarts,
@@ -155,9 +161,12 @@ class TimeNormalizer {
   readonly #resolutionUs: number;
   readonly #steps: Float64Array;
   #stepCount = 0;
+  /** The steps between distinct timestamps, as the file has them. */
+  readonly #writtenSteps: Float64Array;
 
   constructor(samples: number, originUs: number, resolutionUs: number) {
     this.#steps = new Float64Array(samples);
+    this.#writtenSteps = new Float64Array(samples);
     this.#originUs = originUs;
     this.#resolutionUs = resolutionUs;
   }
@@ -166,6 +175,7 @@ class TimeNormalizer {
     let rawUs = Number.NEGATIVE_INFINITY;
     // Ignores late samples: their adjusted times would shorten steps by a few µs.
     let newestUs = Number.NEGATIVE_INFINITY;
+    let writtenUs = Number.NEGATIVE_INFINITY;
     let lastUs = Number.NEGATIVE_INFINITY;
     for (let k = 0, end = 0; k < timesUs.length; k = end) {
       const stampUs = timesUs[k];
@@ -173,7 +183,8 @@ class TimeNormalizer {
       const nextUs = stampUs - this.#originUs;
       const isLate = nextUs <= lastUs;
       if (nextUs < rawUs) this.backwards += end - k;
-      if (k > 0 && !isLate) this.forwardSteps++;
+      if (k > 0 && !isLate) this.#writtenSteps[this.forwardSteps++] = nextUs - writtenUs;
+      if (!isLate) writtenUs = nextUs;
       rawUs = nextUs;
       const stepUs = this.#resolutionUs / (end - k);
       for (let i = k; i < end; i++) {
@@ -189,7 +200,12 @@ class TimeNormalizer {
     }
   }
 
-  /** The lower median. */
+  /** The lower median of the steps between the file's own, distinct timestamps. */
+  medianWrittenStepUs(): number {
+    return this.#writtenSteps.subarray(0, this.forwardSteps).sort()[(this.forwardSteps - 1) >>> 1];
+  }
+
+  /** The lower median of the steps, with equal times spread out. */
   medianStepUs(): number {
     return this.#steps.subarray(0, this.#stepCount).sort()[(this.#stepCount - 1) >>> 1];
   }

@@ -14,7 +14,12 @@ import { isGap, numberReader } from "../../../../../models/data/table/number.ts"
 import { forEachRecord, isLoggerRecord, type TextChunks } from "../../../../../models/data/table/records.ts";
 import { hashCells, markRepeatedRows } from "../../../../../models/data/table/repeated-rows.ts";
 import { looksLikeReading, startsWithNumber } from "../../../../../models/data/table/skipped-rows.ts";
-import { joinedTimeReader, TIMESTAMP_FORMS, timeReader } from "../../../../../models/data/table/time-format.ts";
+import {
+  joinedTimeReader,
+  type ReadTime,
+  TIMESTAMP_FORMS,
+  timeReader,
+} from "../../../../../models/data/table/time-format.ts";
 import {
   type Column,
   type ColumnLayout,
@@ -24,11 +29,10 @@ import {
   markReceiverFields,
 } from "../table/columns.ts";
 import { defaultFormat } from "../table/default-format.ts";
-import { SEPARATORS, type TableFormat } from "../table/format.ts";
+import { isLineFormat, SEPARATORS, type TableFormat } from "../table/format.ts";
 import { GrowingArray } from "../table/growing-array.ts";
 import { LineTally } from "../table/line-tally.ts";
-import { EndTimeSearch } from "./end-times.ts";
-import { holdsFractions, type StateColumn, StateSearch } from "./state-column.ts";
+import { type StateColumn, StateSearch } from "./state-column.ts";
 import { OVERFULL_REMEDY, type UnreadRows } from "./unread-rows.ts";
 
 // Quality flags, as written next to each reading by historians and OPC servers.
@@ -65,8 +69,6 @@ export interface Rows extends UnreadRows {
   readonly likelyNodeColumn: NodeColumn | undefined;
   /** In a table of messages, the unread column that tells the most rows with equal texts apart. */
   readonly unreadState?: StateColumn | undefined;
-  /** In a journal, the columns from which all-clears take their times. */
-  readonly endColumns?: readonly string[];
   /** Rows skipped because their time, value or node was unreadable. */
   readonly skipped: LineTally;
   /** Number of skipped rows that mark a missing reading. */
@@ -112,6 +114,7 @@ export function readRows(
 ): Rows {
   const tableFormat = format ?? defaultFormat(pieces, fileName, requested);
   const areMessages = requested.valueSetting === "text";
+  const areLines = isLineFormat(tableFormat.separator);
   let reader: RowReader | undefined;
   let header: readonly string[] = [];
   let keyPaths: readonly string[] | undefined;
@@ -120,7 +123,7 @@ export function readRows(
   const untimed = new LineTally();
   const withoutLevel = new LineTally();
   let firstUntimed: UnreadRows["firstUntimed"];
-  const readsLevels = tableFormat.separator === "lines" && requested.event === LOG_COLUMNS[LEVEL_AT];
+  const readsLevels = areLines && requested.event === LOG_COLUMNS[LEVEL_AT];
   const readerFor = (first: readonly string[]) => {
     const names = columnNames(header, first);
     const layout = locateColumns(names, requested, fileName);
@@ -128,7 +131,7 @@ export function readRows(
     // Messages come in bursts, so repeated times are no evidence of nodes.
     const mayName = (name: string) => !areMessages || isNodeHeading(name);
     const others = layout.others.filter(({ name, index }) => !receiverFields[index] && mayName(name));
-    const isMessageTable = areMessages && tableFormat.separator !== "lines";
+    const isMessageTable = areMessages && !areLines;
     if (areMessages)
       messageColumns = {
         text: isMessageTable ? requested.value : undefined,
@@ -138,7 +141,7 @@ export function readRows(
     const mayBeStates = isMessageTable
       ? layout.others.filter(({ name, index }) => !receiverFields[index] && !isRepeatCountHeading(name))
       : [];
-    const hasHeadings = header.length > 0 && !["lines", "json"].includes(tableFormat.separator);
+    const hasHeadings = header.length > 0 && !areLines && tableFormat.separator !== "json";
     const headings = { names, writtenCount: hasHeadings ? header.length : Number.POSITIVE_INFINITY };
     return new RowReader({ ...layout, others }, tableFormat, headings, areMessages, mayBeStates, readCell);
   };
@@ -149,7 +152,7 @@ export function readRows(
     if (cells.length > MAX_COLUMNS) throw tooLargeError(`${cells.length} columns`, fileName);
     reader ??= readerFor(cells);
     const countBefore = reader.count;
-    if (tableFormat.separator === "lines" && cells[0] === "") {
+    if (areLines && cells[0] === "") {
       untimed.add(line);
       firstUntimed ??= { line, text: cells.at(-1)! };
     } else reader.addRow(cells, line);
@@ -158,11 +161,6 @@ export function readRows(
   });
   reader ??= readerFor([]);
   const rows = reader.finish(fileName);
-  if (messageColumns !== undefined)
-    messageColumns = {
-      ...messageColumns,
-      unread: messageColumns.unread.filter((name) => !rows.endColumns?.includes(name)),
-    };
   return { ...rows, above, untimed, firstUntimed, areMessages, messageColumns, withoutLevel };
 }
 
@@ -208,8 +206,8 @@ class RowReader {
   readonly #search: NodeColumnSearch | undefined;
   readonly #mayBeStates: readonly Column[];
   readonly #states: StateSearch;
-  readonly #endTimes: EndTimeSearch | undefined;
-  readonly #isNewestFirst: boolean;
+  readonly #parseEndTime: ReadTime;
+  readonly #moved = new LineTally();
   #firstUnreadable: RowError | undefined;
 
   constructor(
@@ -229,19 +227,15 @@ class RowReader {
       if (format.fraction !== undefined) throw fractionError(names[times[0]]);
       const read = timeReader(format);
       this.#parseTime = (cells) => read((cells[times[0]] ?? "").trim());
-      // Any count would pass for an elapsed time.
-      const hasDates = !/^elapsed|^clock$/.test(format.time);
-      const further = [...mayBeStates, ...layout.quantities.map((index) => ({ name: names[index], index }))];
-      if (areMessages && hasDates && format.separator !== "lines")
-        this.#endTimes = new EndTimeSearch(further, timeReader(format));
     } else {
       const read = joinedTimeReader(format, times.length);
       this.#parseTime = (cells) => read(times.map((at) => (cells[at] ?? "").trim()));
     }
+    this.#parseEndTime = timeReader(format);
     this.#parseValue = readCell ?? valueReader(format);
     this.#isClock = format.time === "clock";
     this.#isElapsed = format.time.startsWith("elapsed");
-    this.#isLines = format.separator === "lines";
+    this.#isLines = isLineFormat(format.separator);
     this.#gaps = readCell === undefined ? (format.gaps ?? []) : [];
     this.#metric = format.metric;
     this.#qualityIndex = format.quality === undefined ? -1 : names.indexOf(format.quality);
@@ -249,7 +243,6 @@ class RowReader {
     this.#search = node === undefined && values.length === 1 ? new NodeColumnSearch(others) : undefined;
     this.#mayBeStates = mayBeStates;
     this.#states = new StateSearch(mayBeStates.map(({ name }) => name));
-    this.#isNewestFirst = format.order === "newest-first";
   }
 
   get count(): number {
@@ -297,7 +290,7 @@ class RowReader {
 
   /** Stores a reading; returns false if its value or node is missing. */
   #addReading(cells: readonly string[], at: number, timeUs: number, name: string | undefined, line: number): boolean {
-    const { event, quantities } = this.#layout;
+    const { event, quantities, endTimes } = this.#layout;
     const cellAt = (index: number) => (cells[index] ?? "").trim();
     const text = cellAt(at);
     const number = this.#parseValue(text, event === undefined ? "" : cellAt(event), line, quantities.map(cellAt));
@@ -311,8 +304,13 @@ class RowReader {
       this.#withoutNode.add(line);
       return false;
     }
-    this.#endTimes?.addRow(this.count, timeUs, text, cells);
-    this.#timesUs.push(timeUs);
+    let latestUs = timeUs;
+    for (const index of endTimes) {
+      const endUs = this.#parseEndTime(cellAt(index));
+      if (endUs > latestUs) latestUs = endUs;
+    }
+    if (latestUs > timeUs) this.#moved.add(line);
+    this.#timesUs.push(latestUs);
     this.#values.push(number);
     this.#lines.push(line);
     const node = name === undefined ? undefined : this.#nodeIndex(name);
@@ -330,10 +328,10 @@ class RowReader {
     const total = this.#timesUs.length + unreadable;
     if (this.#firstUnreadable !== undefined && unreadable * 2 > total)
       throw unreadableError(this.#firstUnreadable, this.#skipped, total, fileName);
+    if (this.#layout.endTimes.length > 0 && this.#moved.count === 0) throw noEndTimesError(fileName);
     if (this.#areMessages && this.count === 0 && this.#overfull.count > 0)
       throw overfullError(this.#overfull, fileName);
     const hasNodes = this.#layout.node !== undefined || this.#layout.values.length > 1;
-    const endColumns = this.#endTimes?.apply(this.#timesUs.values()) ?? [];
     const timesUs = this.#isClock ? fromFirstDay(this.#timesUs.values()) : this.#timesUs.values();
     const lines = this.#lines.values();
     const nodes = hasNodes ? this.#nodes.values() : undefined;
@@ -353,15 +351,12 @@ class RowReader {
       lines: once(lines),
       nodes: nodes && once(nodes),
       repeated,
-      endColumns,
+      moved: this.#moved,
       otherMetrics: this.#otherMetrics,
       nodeNames: hasNodes ? this.#nodeNames : undefined,
       // The search saw the repeated starts, for which it would take an alarm's number for a node.
-      likelyNodeColumn: endColumns.length > 0 ? undefined : this.#search?.bestColumn(),
-      unreadState: this.#states
-        .stateColumns(this.#isNewestFirst)
-        .filter((column) => !holdsFractions(column) && !endColumns.includes(column.column))
-        .sort((a, b) => b.changeCount - a.changeCount)[0],
+      likelyNodeColumn: this.#moved.count > 0 ? undefined : this.#search?.bestColumn(),
+      unreadState: this.#states.bestColumn(),
       [this.#areMessages ? "overfullMessages" : "overfullReadings"]: this.#overfull,
       withoutNode: this.#withoutNode,
       skipped: this.#skipped,
@@ -405,6 +400,14 @@ function fractionError(name: string): SettingError {
     path: "format.fraction",
     found: `fractional seconds in a separate column, and a timestamp read from ${quoted(name)} only`,
     expected: `both columns under timestamp, such as "${name} + ms"`,
+  });
+}
+
+function noEndTimesError(fileName: string): SettingError {
+  return new SettingError({
+    path: "endTime",
+    found: `no row of ${fileName} with an end time that is later than its start`,
+    expected: "a column of times that are written like those of the timestamp",
   });
 }
 

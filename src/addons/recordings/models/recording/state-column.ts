@@ -1,14 +1,12 @@
 /** Finds an unread column that tells equal texts apart, such as ON and OFF beside an alarm's text. */
 
-import { setAndReturn } from "../../../../../models/base/set-and-return.ts";
-
 /** A column of priorities or states has at most this many values. Our choice. */
-export const MAX_COLUMN_STATES = 12;
+const MAX_COLUMN_STATES = 12;
 
 /** A column with few values, of which one text has several. */
 export interface StateColumn {
   readonly column: string;
-  /** The values other than "". Those that many texts begin with come first, since an alarm is raised before it is cleared. */
+  /** The values other than "". */
   readonly values: readonly string[];
   /** The rows that differ in this column from the previous row with their node and text. */
   readonly changeCount: number;
@@ -18,15 +16,15 @@ export interface StateColumn {
 const QUANTITY = /^[+\u2212-]?\d+(?:[.,]\d+)?\D*$/;
 
 /** Whether a column has only numbers, some with a decimal fraction. It is then a measured quantity, however few values it has. */
-export function holdsFractions({ values }: StateColumn): boolean {
+function holdsFractions(values: readonly string[]): boolean {
   return values.every((value) => QUANTITY.test(value)) && values.some((value) => /\d[.,]\d*[1-9]/.test(value));
 }
 
 interface Candidate {
   readonly column: string;
   readonly values: Set<string>;
-  /** By node and text, in the file's order. */
-  readonly histories: Map<string, { readonly first: string; last: string; changeCount: number }>;
+  /** By node and text, the latest cell in lower case. */
+  readonly lastCells: Map<string, string>;
   changeCount: number;
 }
 
@@ -35,7 +33,7 @@ export class StateSearch {
   readonly #candidates: readonly Candidate[];
 
   constructor(columns: readonly string[]) {
-    this.#candidates = columns.map((column) => ({ column, values: new Set(), histories: new Map(), changeCount: 0 }));
+    this.#candidates = columns.map((column) => ({ column, values: new Set(), lastCells: new Map(), changeCount: 0 }));
   }
 
   /**
@@ -44,32 +42,23 @@ export class StateSearch {
    */
   addRow(message: string, cells: readonly string[]): void {
     for (const [at, candidate] of this.#candidates.entries()) {
-      const { values, histories } = candidate;
+      const { values, lastCells } = candidate;
       if (values.size > MAX_COLUMN_STATES) continue;
       const cell = cells[at];
       if (cell !== "") values.add(cell);
-      const history =
-        histories.get(message) ?? setAndReturn(histories, message, { first: cell, last: cell, changeCount: 0 });
-      if (history.last.toLowerCase() === cell.toLowerCase()) continue;
-      history.last = cell;
-      history.changeCount++;
-      candidate.changeCount++;
+      const state = cell.toLowerCase();
+      if ((lastCells.get(message) ?? state) !== state) candidate.changeCount++;
+      lastCells.set(message, state);
     }
   }
 
-  /** The columns that tell equal texts apart, in their given order. */
-  stateColumns(isNewestFirst: boolean): StateColumn[] {
+  /** The column that tells the most rows with equal texts apart, if any does. */
+  bestColumn(): StateColumn | undefined {
     return this.#candidates
-      .filter(({ values, changeCount }) => changeCount > 0 && values.size <= MAX_COLUMN_STATES)
-      .map(({ column, values, histories, changeCount }) => {
-        const byOldest = Map.groupBy(histories.values(), ({ first, last }) => (isNewestFirst ? last : first));
-        const changesAfter = (value: string) =>
-          byOldest.get(value)?.reduce((sum, text) => sum + text.changeCount, 0) ?? 0;
-        // Acknowledgements may have texts of their own, so the oldest of the common beginnings is preferred to the commonest.
-        const commonCount = Math.max(...[...values].map(changesAfter)) / 2;
-        const weightOf = (value: string) => Math.min(changesAfter(value), commonCount);
-        const oldestFirst = isNewestFirst ? [...values].reverse() : [...values];
-        return { column, values: oldestFirst.sort((a, b) => weightOf(b) - weightOf(a)), changeCount };
-      });
+      .map(({ column, values, changeCount }) => ({ column, values: [...values], changeCount }))
+      .filter(
+        ({ values, changeCount }) => changeCount > 0 && values.length <= MAX_COLUMN_STATES && !holdsFractions(values),
+      )
+      .sort((a, b) => b.changeCount - a.changeCount)[0];
   }
 }

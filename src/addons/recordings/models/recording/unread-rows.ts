@@ -1,4 +1,4 @@
-/** Counts the intact rows that a reader of logs or signals leaves out, in whole or in part. */
+/** Counts the intact rows that a reader of logs or signals leaves out, cuts or moves. */
 import { type Diagnostic, diagnose } from "../../../../../models/base/diagnostics/diagnostic.ts";
 import { quoted } from "../../../../../models/data/table/name-text.ts";
 import type { LineTally } from "../table/line-tally.ts";
@@ -7,6 +7,7 @@ const REASONS = {
   repeated: ["rows-repeated", "that repeat earlier ones exactly, as in overlapping exports, are read once"],
   above: ["rows-skipped", "above the table are left out"],
   otherMetrics: ["rows-skipped", "of other metrics are left out"],
+  moved: ["log-reading", "with a later end time are sent at that time"],
   cut: ["texts-cut", "with a text too long for one packet are cut to 1,000 bytes"],
 } as const;
 

@@ -15,6 +15,8 @@ export interface ColumnNames {
   readonly node: string | undefined;
   /** The subject column, if the values are texts. */
   readonly event?: string | undefined;
+  /** The columns of end times, joined by " + ". A row takes the latest of its times. */
+  readonly endTime?: string | undefined;
   /** Additional quantities of a multivariate sample. */
   readonly quantities?: readonly string[];
 }
@@ -31,6 +33,7 @@ export interface ColumnLayout {
   readonly values: readonly Column[];
   readonly node: number | undefined;
   readonly event: number | undefined;
+  readonly endTimes: readonly number[];
   readonly quantities: readonly number[];
   /** All remaining columns. */
   readonly others: readonly Column[];
@@ -87,6 +90,8 @@ export function locateColumns(names: readonly string[], requested: ColumnNames, 
   }));
   const node = requested.node === undefined ? undefined : columnIndex("node", requested.node, names, fileName);
   const event = requested.event === undefined ? undefined : columnIndex("event", requested.event, names, fileName);
+  const endNames = requested.endTime === undefined ? [] : splitNames(requested.endTime, names);
+  const endTimes = endNames.map((name) => columnIndex("endTime", name, names, fileName));
   const quantities = (requested.quantities ?? []).map((name) => columnIndex("quantities", name, names, fileName));
   if (values.length > 1 && requested.node !== undefined) throw nodeConflictError(requested.value, requested.node);
   const usedIndices: readonly (number | undefined)[] = [
@@ -94,10 +99,11 @@ export function locateColumns(names: readonly string[], requested: ColumnNames, 
     ...values.map(({ index }) => index),
     node,
     event,
+    ...endTimes,
     ...quantities,
   ];
   const others = names.map((name, index) => ({ name, index })).filter(({ index }) => !usedIndices.includes(index));
-  return { times, values, node, event, quantities, others };
+  return { times, values, node, event, endTimes, quantities, others };
 }
 
 /**

@@ -12,11 +12,16 @@ export const SEPARATORS = {
   spaces: " ",
   json: "{",
   lines: "<",
+  cooja: ">",
 } as const satisfies {
   readonly [name: string]: Separator;
 };
 
 export type SeparatorName = keyof typeof SEPARATORS;
+
+/** Whether a format is that of log lines, whose columns are `LOG_COLUMNS`. */
+export const isLineFormat = (separator: SeparatorName | undefined): boolean =>
+  separator === "lines" || separator === "cooja";
 
 const DEFAULT_SOURCE = "own definition: a plain CSV file as per RFC 4180, with a header line";
 
@@ -26,7 +31,7 @@ export const formatParameters = describe({
     options: Object.keys(SEPARATORS) as SeparatorName[],
     default: "comma",
     source: DEFAULT_SOURCE,
-    doc: "Column separator; spaces: any number of blanks or tabs; json: rows are objects, and columns their keys; lines: those of syslog and other logs, with the columns time, host, severity and text.",
+    doc: "Column separator; spaces: any number of blanks or tabs; json: rows are objects, and columns their keys; lines: those of syslog and other logs, with the columns time, host, severity and text; cooja: Cooja's mote output, with the same columns, and the mote's ID as the host.",
   },
   names: {
     type: "integer",

@@ -35,7 +35,7 @@ function drafted({ everyS }: { everyS: number }) {
   writeFileSync(file, ["timestamp,value", ...rows].join("\n"));
   return {
     title: "half an hour",
-    nodes: { count: 2, board: "nrf52840", gateways: 1, placement: { kind: "grid", spacing: "25 m" } },
+    nodes: { count: 2, board: "nrf52840", mains: "relays", placement: { kind: "grid", spacing: "25 m" } },
     radio: { kind: "ieee802154", txPower: "0 dBm" },
     channel: { pathLoss: { kind: "log-distance", exponent: 3, shadowing: "4 dB" } },
     battery: { kind: "linear", capacity: "300 mAh" },

@@ -140,13 +140,34 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(await page.locator(".log-shown pre").isVisible()).toBe(false);
   });
 
-  it("offers to treat similar columns as separate sensors", async () => {
+  it("asks which column holds the readings, and offers all of them", async () => {
     const { page } = opened;
     const rows = Array.from({ length: 9 }, (_, k) => `2026-03-01 10:0${k},${20 + k / 10},${22 + k / 10}`);
     await page.setInputFiles("#log-file", temporary.write("rooms.csv", ["time,Office,Workshop", ...rows].join("\n")));
-    await page.click(".log-gist button");
+    await page.selectOption("[name=ask-value]", "all");
+    await page.click(".log-questions button");
     await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("18 readings");
-    expect(await page.locator(".log-gist button").count()).toBe(0);
+    expect(await page.locator(".log-questions").count()).toBe(0);
+  });
+
+  it("asks for a journal's texts, nodes and alarms at once", async () => {
+    const { page } = opened;
+    const rows = Array.from(
+      { length: 24 },
+      (_, k) => `2026-03-01 10:${10 + k},n${k % 2},<b>cause ${k % 3}</b>,${k % 8 ? "ok" : "severe"}`,
+    );
+    await page.setInputFiles(
+      "#log-file",
+      temporary.write("journal.csv", ["time,unit,cause,grade", ...rows].join("\n")),
+    );
+    await page.selectOption("[name=ask-value]", "cause");
+    await page.selectOption("[name=ask-node]", "unit");
+    await page.selectOption("[name=ask-event]", "grade");
+    await page.check(".log-questions input[value=severe]");
+    expect([await page.locator(".log-questions b").count(), await overflowOf(page)]).toEqual([0, 0]);
+    await page.click(".log-questions button");
+    await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("24 messages of 2 sensors");
+    expect(await page.inputValue("[name=event]")).toBe("grade=severe");
   });
 
   it("analyses and animates a mesh from a link file and a position file", async () => {

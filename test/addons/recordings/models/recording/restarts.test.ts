@@ -18,7 +18,7 @@ describe("a restart of the logger", () => {
 
   it("is handled separately for each node", () => {
     const rows = times(8, 5).flatMap((s, i) => [`a,${s},${i % 5}`, `b,${s * 2},${i % 3}`]);
-    const log = understood(["node,uptime_s,temp", ...rows].join("\n"));
+    const log = understood(["node,uptime_s,temp", ...rows].join("\n"), { node: "node" });
     // Node b has 13 rows, 120 s apart.
     expect([log.nodes, log.spanS]).toEqual([["a", "b"], 12 * 120]);
     expect(log.warnings).toContainEqual(expect.stringMatching(/resets .*lines 18–19,/));

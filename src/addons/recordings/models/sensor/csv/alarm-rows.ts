@@ -1,4 +1,4 @@
-/** States how a log's alarms were read. Columns and levels are often guessed, and only the log's owner can recognise a wrong guess. */
+/** States how a log's alarms were read. Only the log's owner can recognise a wrong column or level. */
 
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
 import { formatCoarseDuration } from "../../../../../../models/base/durations.ts";

@@ -108,10 +108,6 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
     ...overfullRowWarnings(fileName, rows),
     ...untimedLineWarnings(fileName, rows, rows.lines.length + skipped.count),
   );
-  if (rows.endColumns?.length) {
-    const text = `${fileName}: rows that repeat an alarm's text and start take their own time from ${quotedList(rows.endColumns)}.`;
-    diagnostics.push(diagnose("log-reading", text, { values: { file: fileName, columns: rows.endColumns } }));
-  }
   if (skipped.count > 0) {
     const withoutNodeCount = rows.withoutNode?.count ?? 0;
     const isDamaged = emptyCount + withoutNodeCount < skipped.count;
@@ -201,7 +197,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
   return diagnostics;
 }
 
-/** Rows come in bursts if a gap precedes this share of them, and the longest takes this many periods. Our choices. */
+/** Rows come in bursts if this share of them repeats a time, or follows a gap, of which the longest takes this many periods. Our choices. */
 const BURSTY_SHARE = 0.1;
 const BURSTY_RATIO = 10_000;
 /** Gaps that take more of the time than this decide the lifetimes. Our choice. */
@@ -226,8 +222,11 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
         { values: { file: fileName, count: gaps.lines.count, lines: String(gaps.lines), longestUs: gaps.longestUs } },
       ),
     );
-  if (gaps.lines.count >= BURSTY_SHARE * rows.values.length && gaps.longestUs > BURSTY_RATIO * recordings.periodUs) {
-    const text = `${fileName}: the rows come in bursts, ${seconds(recordings.periodUs)} apart. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
+  const { periodUs, duplicates, isClockCoarse } = recordings;
+  const leastCount = BURSTY_SHARE * rows.values.length;
+  const areAtOnce = !isClockCoarse && duplicates.count >= leastCount && rows.likelyNodeColumn === undefined;
+  if (areAtOnce || (gaps.lines.count >= leastCount && gaps.longestUs > BURSTY_RATIO * periodUs)) {
+    const text = `${fileName}: the rows come in bursts, ${areAtOnce ? "with equal times" : `${seconds(periodUs)} apart`}. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
     diagnostics.push(diagnose("log-reading", text, { level: "warning", values: { file: fileName } }));
   } else if (gaps.share > MAX_GAP_SHARE && rows.likelyNodeColumn === undefined) {
     // Several nodes' rows that are read as one have a false period, and a warning of their own.

@@ -1,0 +1,53 @@
+/** The scenario that is drafted for a log of readings. */
+
+import { duration } from "../../../../models/base/number-format.ts";
+import { coveringRange, type ReadingSummary } from "../../../../models/sensor/reading-summary.ts";
+import { finestDeadband } from "../../../scenario/defaults/vectors.ts";
+import type { FreeSettings } from "../../../scenario/description.ts";
+import type { DetectedLog } from "../../importers/api.ts";
+import { deploymentLines, openingLines, SHARED_LOG_NODES, sensorLines } from "./scenario-template.ts";
+
+/**
+ * @param path the log's path relative to the scenario's folder
+ * @param given the unit, and the user's alarm rule in scenario form
+ */
+export function renderNumericScenario(
+  log: DetectedLog,
+  path: string,
+  summary: ReadingSummary,
+  { unit, alarm }: { readonly unit: string | undefined; readonly alarm: FreeSettings | undefined },
+): string {
+  const withUnit = (amount: number) => (unit === undefined ? String(amount) : `${amount} ${unit}`);
+  const { noiseBand } = summary;
+  const deadband = Math.max(noiseBand, finestDeadband(...coveringRange([summary])));
+  const { timestamp, value, node } = log.columns;
+  const basis = deadband === noiseBand ? "just covers the log's noise" : "is the finest that the log's range allows";
+  return `${openingLines(log, SHARED_LOG_NODES, "readings", `, one every ${duration(log.recordings.periodUs / 1e6)}`)}
+${sensorLines(log, { kind: "csv", file: path, timestamp, value, node })}
+audience:
+  tolerance: ${withUnit(noiseBand)} # a smaller error counts as correct
+${alarm === undefined ? "" : alarmLines(alarm)}
+${deploymentLines(log, SHARED_LOG_NODES)}
+
+# This deadband ${basis}. Write the change that matters to you: all rows but plain MQTT get it.
+compare: { deadband: ${withUnit(deadband)}, only: [mqtt, mqtt-deadband, mqtt-sn] }
+protocols:
+  deadband: # bare UDP datagrams
+  resonance: { title: Resonance (gossip), route: flood } # relays flood each message, as published
+  resonance-tree: { kind: resonance, route: tree } # on the same routes as MQTT
+`;
+}
+
+/** All that a draft has because the user named an alarm. It ends the section `audience`. */
+function alarmLines(alarm: FreeSettings): string {
+  return `  alarm: ${formatYamlFlow(alarm)}
+`;
+}
+
+/** Formats a value as one-line YAML. */
+function formatYamlFlow(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatYamlFlow).join(", ")}]`;
+  if (typeof value !== "object" || value === null) return String(value);
+  const entries = Object.entries(value).map(([name, inner]) => `${name}: ${formatYamlFlow(inner)}`);
+  return `{ ${entries.join(", ")} }`;
+}

@@ -1,0 +1,51 @@
+/** The form that asks what an uploaded log's columns mean. */
+
+import { type ColumnQuestion, toAnswer } from "../../../../input/log/column-question.ts";
+import { make } from "../dom.ts";
+import type { FormValues } from "./log-form.ts";
+
+/**
+ * A list for each question. Those that are left open are asked again, unless other answers make them needless.
+ * @param onAnswers receives the values of the format's fields
+ */
+export function createQuestionForm(
+  questions: readonly ColumnQuestion[],
+  onAnswers: (answers: FormValues) => void,
+): HTMLFormElement {
+  const fields = questions.map(createQuestionField);
+  const form = make(
+    "form",
+    { class: "log-questions" },
+    make("p", {}, "This log can be read in several ways."),
+    ...fields.map(({ element }) => element),
+    make("p", {}, make("button", { type: "submit", class: "log-go" }, "Read the log")),
+  );
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    const answers = fields.map(({ answer }, at) => [questions[at].flag, answer()]);
+    onAnswers(Object.fromEntries(answers.filter(([, answer]) => answer !== undefined)));
+  });
+  return form;
+}
+
+function createQuestionField({ flag, text, choices }: ColumnQuestion) {
+  const options = choices.map(({ name, about }) => make("option", { value: name }, `${name}: ${about}`));
+  const columns = make("select", { name: `ask-${flag}` }, make("option", { value: "" }, "choose …"), ...options);
+  const values = make("div");
+  const chosen = () => choices[columns.selectedIndex - 1];
+  columns.addEventListener("change", () => {
+    const attributes = { type: flag === "metric" ? "radio" : "checkbox", name: `ask-${flag}-values` };
+    const boxes = (chosen()?.values ?? []).map((value) =>
+      make("label", {}, make("input", { ...attributes, value }), ` ${value} `),
+    );
+    values.replaceChildren(...boxes);
+  });
+  const answer = (): string | undefined => {
+    const choice = chosen();
+    const picked = Array.from(values.querySelectorAll<HTMLInputElement>("input:checked"), ({ value }) => value);
+    if (choice?.values === undefined) return choice?.name;
+    return picked.length === 0 ? undefined : toAnswer(flag, choice, picked);
+  };
+  const list = make("div", { class: "log-fields" }, make("label", {}, make("span", {}, text), columns));
+  return { element: make("div", {}, list, values), answer };
+}

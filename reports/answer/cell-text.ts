@@ -51,7 +51,7 @@ interface MeasuredText {
   readonly value: string;
   readonly low?: string;
   readonly high?: string;
-  /** "±0.05"; "+0.10−0.19" if the two sides differ. */
+  /** "±0.05"; absent if the two sides differ. */
   readonly margin?: string;
 }
 
@@ -93,22 +93,45 @@ function formatNumbers({ value, low, high }: Measured, isPrecise: boolean): Meas
         ? `±${side(radius)}`
         : toEnd(to) === toEnd(from)
           ? `±${toEnd(to)}`
-          : `+${toEnd(to)}−${toEnd(from)}`;
-  return { value: print(isPrecise ? value : shown), low: print(from), high: print(to), margin };
+          : undefined;
+  return { value: print(isPrecise ? value : shown), low: print(from), high: print(to), ...(margin && { margin }) };
 }
 
 /**
  * A cell as plain text.
- * @param intervals `none`; `short`: "3.71 ±0.05"; `full`: "3.71 [3.66, 3.76]"
+ * @param intervals `none`; `short`: "3.71 ±0.05", or like `full` if it is lopsided; `full`: "3.71 [3.66, 3.76]"
  * @param isPrecise see {@link formatMeasured}
  */
 export function cellText(cell: Cell, intervals: "none" | "short" | "full", isPrecise = false): string {
-  if (cell === null) return NOT_AVAILABLE;
-  if (typeof cell === "string") return cell;
+  return cellParts(cell, intervals, isPrecise).filter(Boolean).join(" ");
+}
+
+/** The value and the interval of {@link cellText}; the latter is "" if there is none. */
+export function cellParts(
+  cell: Cell,
+  intervals: "none" | "short" | "full",
+  isPrecise = false,
+): readonly [string, string] {
+  if (cell === null) return [NOT_AVAILABLE, ""];
+  if (typeof cell === "string") return [cell, ""];
   const { low: _, high: __, ...point } = cell;
   const { value, low, high, margin } = formatMeasured(intervals === "none" ? point : cell, isPrecise);
-  if (low === undefined) return value;
-  return intervals !== "full" ? `${value} ${margin}` : `${value} [${low}, ${high}]`;
+  if (low === undefined) return [value, ""];
+  if (intervals === "full") return [value, `[${low}, ${high}]`];
+  // Room is scarce, so the ends have three digits, and zero has one.
+  const ends = formatMeasured(cell);
+  return [value, margin ?? `[${[ends.low!, ends.high!].map((end) => end.replace(/^0\.0+$/, "0")).join(", ")}]`];
+}
+
+/** A mean would mislead without an interval whose half-width exceeds this share of it, or for a PDR or missed alarms this many points. Our choices. */
+const WIDE_SHARE = 0.5;
+const WIDE_POINTS = 5;
+
+/** Whether a cell's interval is wide enough to change what a reader concludes from its value. */
+export function hasWideInterval(cell: Cell, { isInPoints }: Pick<Column, "isInPoints">): boolean {
+  if (cell === null || typeof cell === "string") return false;
+  const { value, low = value, high = value } = cell;
+  return value !== 0 && (high - low) / 2 > (isInPoints ? WIDE_POINTS : WIDE_SHARE * Math.abs(value));
 }
 
 /** "latency (ms)". */

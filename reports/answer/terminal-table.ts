@@ -1,8 +1,8 @@
-/** Lays a table out for a terminal. Columns that do not fit continue in a block below. */
+/** Lays a table out for a terminal. Where it does not fit, intervals go below their values, or else columns continue in a block below. */
 
 import { displayWidth, padEnd, padStart, printable, proseLines, type Style } from "../terminal-text.ts";
-import type { Column, Row, Table } from "./answer.ts";
-import { cellText } from "./cell-text.ts";
+import type { Cell, Column, Row, Table } from "./answer.ts";
+import { cellParts, formatMeasured, hasWideInterval } from "./cell-text.ts";
 import { isPrecise, rowsWithoutRepeats } from "./short-form.ts";
 
 /** Row limit of the short form: about one screen. Our choice. */
@@ -21,6 +21,8 @@ interface PrintedColumn
   readonly isBars?: true;
   readonly head: readonly string[];
   readonly cells: ReadonlyMap<Row, string>;
+  /** The intervals, if they have lines of their own. */
+  readonly below?: ReadonlyMap<Row, string>;
   readonly pad: typeof padStart;
   readonly width: number;
 }
@@ -37,11 +39,11 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const { titles, groups } = printLabels({ ...table, groups: shown });
   const rows = groups.flatMap((group) => group.rows);
   const hiddenRows = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
-  const print = (some: readonly Column[]): readonly PrintedColumn[] =>
+  const print = (some: readonly Column[], isStacked = false): readonly PrintedColumn[] =>
     some
       .flatMap((column, i) => [
         ...(column.hasBars ? printBars(rows, i) : []),
-        printColumn(column, rows, i, isPrecise(table, column)),
+        printColumn(column, rows, i, { isPrecise: isPrecise(table, column), showsAll: isFull || i === 0, isStacked }),
       ])
       .map(shareHead);
   const labelWidths = rows.map(({ label }) => displayWidth(label));
@@ -50,8 +52,8 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const fitsNarrow = (some: readonly PrintedColumn[]): boolean => fits(withoutBars(some).map(narrow), " ");
   const all = print(table.columns);
   const whole = isFull || fits(all) ? all : all.filter(({ mayBeOmitted }) => !mayBeOmitted);
-  const columns =
-    isFull || fitsNarrow(whole) ? whole : ([print(table.columns.map(omitIntervals))].find(fitsNarrow) ?? whole);
+  const leaner = () => [false, true].map((isStacked) => print(table.columns.map(omitIntervals), isStacked));
+  const columns = isFull || fitsNarrow(whole) ? whole : (leaner().find(fitsNarrow) ?? whole);
   const plain = fits(columns) ? columns : withoutBars(columns);
   const kept = table.keyTitles && !fits(plain) && fitsNarrow(plain) ? plain.map(narrow) : plain;
   const { blocks, gap, labelWidth } =
@@ -87,7 +89,12 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
           if (row.isRatio && block.every(({ cells }) => cells.get(row)!.trim() === "")) return [];
           const isLong = displayWidth(row.label) > labelWidth;
           const numbers = line(isLong ? "" : row.label, ({ cells }) => cells.get(row)!);
-          return isLong ? [...proseLines(row.label, "", width), numbers] : [numbers];
+          const intervals = line("", ({ below }) => below?.get(row) ?? "");
+          return [
+            ...(isLong ? proseLines(row.label, "", width) : []),
+            numbers,
+            ...(intervals === "" ? [] : [intervals]),
+          ];
         }),
       ]),
     ];
@@ -108,7 +115,7 @@ const withoutBars = (columns: readonly PrintedColumn[]): readonly PrintedColumn[
 /** Prints the first line that two heads share only above the second column. */
 function shareHead(column: PrintedColumn, i: number, all: readonly PrintedColumn[]): PrintedColumn {
   const shares = (at: number): boolean => all[at]?.sharesHead === true && all[at].head[0] === all[at - 1]?.head[0];
-  const width = widest([column.head[1], ...column.cells.values()]);
+  const width = Math.max(displayWidth(column.head[1]), widestCell(column));
   if (shares(i)) return { ...column, width, staysWithPrevious: true };
   return shares(i + 1) ? { ...column, width, head: ["", column.head[1]] } : column;
 }
@@ -153,16 +160,43 @@ function printLabels(table: Table): Pick<Table, "groups"> & { readonly titles: r
   };
 }
 
-function printColumn(column: Column, rows: readonly Row[], index: number, isPrecise: boolean): PrintedColumn {
-  const { title, unit, showsIntervals, hasPlainRatios, isText, id } = column;
-  const intervals = ({ isRatio }: Row) => (showsIntervals && !(isRatio && hasPlainRatios) ? "short" : "none");
-  const plain = rows.map((row) => printable(cellText(row.cells[index] ?? null, intervals(row), isPrecise)));
-  const texts = id !== undefined && showsIntervals ? alignValues(plain) : plain;
-  const cellWidth = widest(texts);
-  const head = headLines(printable(title), printable(unit), cellWidth);
-  const cells = new Map(rows.map((row, i) => [row, texts[i]]));
-  return { ...column, head, cells, pad: isText ? padEnd : padStart, width: Math.max(cellWidth, widest(head)) };
+interface CellStyle {
+  readonly isPrecise: boolean;
+  /** Whether a lopsided interval, which takes much room, is shown even where it is narrow. */
+  readonly showsAll: boolean;
+  /** Whether intervals go below their values. */
+  readonly isStacked: boolean;
 }
+
+function printColumn(
+  column: Column,
+  rows: readonly Row[],
+  index: number,
+  { isPrecise, showsAll, isStacked }: CellStyle,
+): PrintedColumn {
+  const { title, unit, showsIntervals, hasPlainRatios, isText, id } = column;
+  const isWorthRoom = (cell: Cell): boolean =>
+    cell === null ||
+    typeof cell === "string" ||
+    showsAll ||
+    cell.mark !== undefined ||
+    hasWideInterval(cell, column) ||
+    formatMeasured(cell, isPrecise).margin !== undefined;
+  const parts = rows.map(({ isRatio, cells: { [index]: cell = null } }) => {
+    const hasInterval = showsIntervals && !(isRatio && hasPlainRatios) && isWorthRoom(cell);
+    return cellParts(cell, hasInterval ? "short" : "none", isPrecise).map(printable);
+  });
+  const plain = parts.map(([value, interval]) => (isStacked || interval === "" ? value : `${value} ${interval}`));
+  const intervals = parts.map(([, interval]) => (isStacked ? interval : ""));
+  const texts = id !== undefined && showsIntervals ? alignValues(plain) : plain;
+  const cellWidth = widest([...texts, ...intervals]);
+  const head = headLines(printable(title), printable(unit), cellWidth);
+  const [cells, below] = [texts, intervals].map((some) => new Map(rows.map((row, i) => [row, some[i]])));
+  return { ...column, head, cells, below, pad: isText ? padEnd : padStart, width: Math.max(cellWidth, widest(head)) };
+}
+
+/** The width of a column without its head. */
+const widestCell = ({ cells, below }: PrintedColumn): number => widest([...cells.values(), ...(below?.values() ?? [])]);
 
 const widest = (texts: readonly string[]): number => texts.reduce((max, text) => Math.max(max, displayWidth(text)), 0);
 
@@ -195,7 +229,7 @@ const roomBeside = (columns: readonly PrintedColumn[], gap: string, width: numbe
 
 /** Gives a column's unit a third line of its own. */
 function narrow(column: PrintedColumn): PrintedColumn {
-  const cellWidth = widest([...column.cells.values()]);
+  const cellWidth = widestCell(column);
   const [first, second] = headLines(printable(column.title ?? ""), "", cellWidth);
   const head = [...(second === "" ? ["", first] : [first, second]), printable(column.unit ?? "")];
   return { ...column, head, width: Math.max(cellWidth, widest(head)) };

@@ -42,9 +42,14 @@ export function writeCaption(picture: Picture, source: string): Caption {
   return { sentences: all.slice(0, CAPTION_SENTENCES_MAX), notes: all.slice(CAPTION_SENTENCES_MAX) };
 }
 
+/** The lines of the note below a figure. */
+export function noteLines(spec: TopLevelSpec): readonly string[] {
+  return [titleOf(spec).text ?? []].flat();
+}
+
 /** A chart's description, or the note below a figure. */
 function describePicture(picture: Picture): string {
-  return "chart" in picture ? picture.chart.description : [titleOf(picture.spec).text ?? []].flat().join(" ");
+  return "chart" in picture ? picture.chart.description : noteLines(picture.spec).join(" ");
 }
 
 function titleOf({ title }: TopLevelSpec): { readonly text?: string | string[]; readonly subtitle?: string } {

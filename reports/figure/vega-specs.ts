@@ -30,7 +30,7 @@ export interface FigureMark {
 export interface FigureStyle {
   /** For each line, an index into the protocols' palette. Default: in order. */
   readonly colours?: readonly number[] | undefined;
-  /** Three panels in a row, for a screen. Default: as wide as one column of a paper. */
+  /** Three panels in a row, for a screen. Default: as wide as one column of a paper, unless there are over eight panels. */
   readonly isWide?: boolean | undefined;
   /** The size in px of a figure's only panel. */
   readonly size?: { readonly width: number; readonly height: number };
@@ -101,7 +101,7 @@ export function valueAxis(field: string, title: string, isLog = false) {
 /** With its axis, a figure of up to eight panels fills a column of 3.5 in (252 pt); a larger or wide one fills the text width. */
 function panelGrid({ panels: { length }, isWide, size }: Pick<Frame, "panels" | "isWide" | "size">) {
   if (length === 1) return { columns: 1, width: 200, height: 125, ...size };
-  if (isWide || length > 8) return { columns: length === 4 ? 2 : Math.min(3, length), width: 140, height: 125 };
+  if (isWide ?? length > 8) return { columns: length === 4 ? 2 : Math.min(3, length), width: 140, height: 125 };
   return length <= 3 ? { columns: 1, width: 200, height: 70 } : { columns: 2, width: 96, height: 70 };
 }
 

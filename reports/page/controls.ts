@@ -1,4 +1,7 @@
-/** Form controls of a report page: visible protocols, selected node, theme and print mode. */
+/**
+ * Form controls of a report page: visible protocols, selected node, theme and print mode.
+ * A page's forms have no autocompletion: after Back, the browser would restore their choices without telling the script.
+ */
 import type { ChartSignals, PageChart } from "../charts/chart.ts";
 import { type Html, html, line } from "./html.ts";
 
@@ -11,7 +14,7 @@ export function renderChartControls(
     ({ name, colour }) =>
       html`<label><input type="checkbox" name="protocol-shown" checked>${colour === undefined ? "" : html`<span class="swatch c${String(colour)}"></span>`}<bdi>${line(name)}</bdi></label>`,
   );
-  return html`<form class="controls" hidden aria-label="What the charts show">
+  return html`<form class="controls" autocomplete="off" hidden aria-label="What the charts show">
 <fieldset><legend>Protocols</legend>${toggles}</fieldset>
 ${renderSelect("node", "Node", selectorOptions(charts).node)}
 ${renderSelect("protocol", "Map of", selectorOptions(charts).protocol)}
@@ -36,4 +39,4 @@ function signalOptions(charts: readonly PageChart[], signal: keyof ChartSignals)
 }
 
 /** Theme and print selectors. Without scripts, the page follows the system theme and prints only the conclusion. */
-export const VIEW_CONTROLS: Html = html`<form class="theme" hidden><label>Theme <select name="theme"><option value="system">as the system</option><option value="light">light</option><option value="dark">dark</option></select></label> <label>Print <select name="print"><option value="answer">the answer</option><option value="all">everything</option></select></label></form>`;
+export const VIEW_CONTROLS: Html = html`<form class="theme" autocomplete="off" hidden><label>Theme <select name="theme"><option value="system">as the system</option><option value="light">light</option><option value="dark">dark</option></select></label> <label>Print <select name="print"><option value="answer">the answer</option><option value="all">everything</option></select></label></form>`;

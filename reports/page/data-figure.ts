@@ -8,6 +8,8 @@ export interface ChartData {
   /** Name of the file: "settings.csv". */
   readonly file: string;
   readonly table: CsvTable;
+  /** The text of the link, if the table has other figures than the chart. */
+  readonly label?: string;
   /** Sentences on what did not fit in the chart. */
   readonly leftOut: readonly string[];
   /** Extra markup below the chart, such as a table of its values. */
@@ -22,18 +24,18 @@ export interface StudyChart extends ChartData {
 const DATA_MAX = 1_000_000;
 
 /** Renders the figure. The link embeds the data, so it works wherever the page is copied. */
-export function dataFigure(picture: PageChart, { file, table, leftOut, more }: ChartData): Html {
+export function dataFigure(picture: PageChart, { file, table, label, leftOut, more }: ChartData): Html {
   const note = leftOut.length === 0 ? "" : `${leftOut.join(" ")} `;
   return html`${renderFigures([picture])}
-<p class="data">${keepUnitsTogether(note)}${dataLink(file, table)}</p>${more ?? ""}`;
+<p class="data">${keepUnitsTogether(note)}${dataLink(file, table, label)}</p>${more ?? ""}`;
 }
 
 /** A download link for the table, or the name of its file if it is too large. */
-export function dataLink(file: string, table: CsvTable): Html {
+export function dataLink(file: string, table: CsvTable, label = "Save the data as CSV"): Html {
   const csv = formatCsv(table).toWellFormed();
   return csv.length > DATA_MAX
     ? html`The data is in the file data/${file}.`
-    : html`<a href="${dataUrl(csv)}" download="${file}">Save the data as CSV</a>`;
+    : html`<a href="${dataUrl(csv)}" download="${file}">${label}</a>`;
 }
 
 /** Encodes CSV as a data URL; encodeURI leaves "#", which would end it. */

@@ -8,6 +8,8 @@ export interface PageScene {
   readonly seed: string;
   /** Overrides of the page's scenario, in `--set` syntax. */
   readonly set: readonly string[];
+  /** Its swept values, as text, if it has any. */
+  readonly cell?: string;
   /** Scenario names of the protocol that missed the alarm and of one that did better, if any. */
   readonly protocols: readonly string[];
 }
@@ -40,7 +42,7 @@ export interface PageScenario {
   readonly missing: readonly string[];
   /** Protocols that the animation shows initially. Default: chosen by the animation. */
   readonly protocols?: readonly string[];
-  /** The number of seeds of its sweep. */
+  /** The number of seeds behind the page's figures. */
   readonly seeds?: number;
   /** Its swept values, as text, if its sweep has several cells. */
   readonly cell?: string;
@@ -62,7 +64,7 @@ function describeEmbeddedFiles({ files, missing }: PageScenario): string {
   const missingNote =
     missing.length === 0
       ? ""
-      : `It does not embed ${missing.join(", ")}, apart from any texts that it quotes; you are prompted for ${missing.length > 1 ? "them" : "it"} before simulating.`;
+      : `It does not embed ${missing.join(", ")}; you are prompted for ${missing.length > 1 ? "them" : "it"} before simulating.`;
   return [embeddedNote, missingNote].filter((sentence) => sentence !== "").join(" ");
 }
 

@@ -16,6 +16,10 @@ export interface ExplorerMetric {
   readonly path: string;
   /** With the unit. */
   readonly title: string;
+  /** The method of its intervals. */
+  readonly method: string;
+  /** Its name, its unit and that method, as cells of CSV. */
+  readonly csv: string;
   /** Names the protocols whose awaited event never came in some seeds. */
   readonly note?: string;
   /** By arm: the mean and, where there is an interval, its ends; empty where it is infinite or undefined. */
@@ -27,12 +31,16 @@ export interface ExplorerMetric {
 /** Where an arm is drawn: indices of arm, panel and line, then its position or label. */
 export type MarkPosition = readonly [arm: number, panel: number, line: number, x: number | string | null, y?: string];
 
+export interface ExplorerFigure {
+  readonly spec: TopLevelSpec;
+  /** The lines below it, which name the intervals. The key is the distinct `method`s of the shown metrics, sorted and joined by spaces. */
+  readonly notes: { readonly [methods: string]: readonly string[] };
+}
+
 /** A figure's layout. It holds no values, so that its size does not grow with the number of metrics. */
-export interface ExplorerView {
+export interface ExplorerView extends ExplorerFigure {
   /** A trade-off has a metric on each axis. */
   readonly kind: "lines" | "heat" | "trade-off";
-  /** Added to the caption while a metric is missed alarms. */
-  readonly missedNote?: string;
   /** The parameter on the x axis; left out where the view does not depend on that choice. */
   readonly by?: string | undefined;
   /** Its name among the views with the same `kind` and `by`. */
@@ -40,7 +48,8 @@ export interface ExplorerView {
   readonly panels: readonly string[];
   readonly lines: readonly string[];
   readonly places: readonly MarkPosition[];
-  readonly spec: TopLevelSpec;
+  /** Replaces a figure of several panels on a phone. */
+  readonly narrow?: ExplorerFigure;
 }
 
 export interface Explorer {
@@ -49,9 +58,14 @@ export interface Explorer {
   /** `gaps`: indices of the seeds without a result. */
   readonly arms: readonly {
     readonly label: string;
+    /** Its cells under `csvHead`. */
+    readonly csv: string;
     readonly cell?: number | undefined;
     readonly gaps: readonly number[];
   }[];
+  /** The columns of CSV that name an arm. */
+  readonly csvHead: string;
+  /** Those of the summary come first. */
   readonly metrics: readonly ExplorerMetric[];
   /** Shown at first: `metric` against `x`, a parameter or a metric, and `cost` against missed alarms. */
   readonly first: { readonly metric: string; readonly x: string | undefined; readonly cost: string };
@@ -69,8 +83,8 @@ const CARDS = [
   { kind: "trade-off", title: "Trade-off against missed alarms", variants: "" },
 ] as const;
 
-/** @param dataLink saves the results as CSV */
-export function explorerSection({ tradeOff, ...explorer }: Explorer, dataLink: Html): Html {
+/** Renders the explorer's controls and figures, with their data. */
+export function explorerSection({ tradeOff, ...explorer }: Explorer): Html {
   const { metrics, axes, views, first } = explorer;
   const options = (items: Explorer["axes"], selected = "") =>
     items.map(({ path, title }) => html`<option${path === selected ? html` selected` : ""}>${line(title)}</option>`);
@@ -84,12 +98,13 @@ export function explorerSection({ tradeOff, ...explorer }: Explorer, dataLink: H
   const log = html`<label><input type="checkbox" name="log"> Log scale</label>`;
   const cards = CARDS.filter(({ kind }) => hasView(kind) && (kind !== "trade-off" || tradeOff !== undefined)).map(
     ({ kind, title, variants }) => html`<figure data-view="${kind}" aria-label="${title}" hidden><h3>${title}</h3>
-<form>${kind === "trade-off" ? html`${select("y axis", "metric", options(metrics, first.cost))}${log}` : ""}${select(variants, "variant")}${select("Show", "page")}</form>
+<form autocomplete="off">${kind === "trade-off" ? html`${select("y axis", "metric", options(metrics, first.cost))}${log}` : ""}${select(variants, "variant")}${select("Show", "page")}</form>
 <div class="plot"></div><figcaption></figcaption><div class="runs" aria-live="polite"></div>
-<p class="save"><button type="button" value="svg">SVG</button><button type="button" value="png">PNG</button></p></figure>`,
+<p class="save"><button type="button" value="svg">SVG</button><button type="button" value="png">PNG</button><button type="button" value="csv">CSV</button></p></figure>`,
   );
   const logger = createVegaLogger("");
-  const compiled = views.map((view) => ({ ...view, spec: compile(view.spec, { logger }).spec }));
+  const toVega = (figure: ExplorerFigure) => ({ ...figure, spec: compile(figure.spec, { logger }).spec });
+  const compiled = views.map((view) => ({ ...toVega(view), narrow: view.narrow && toVega(view.narrow) }));
   const data = {
     ...explorer,
     views: compiled,
@@ -101,10 +116,10 @@ export function explorerSection({ tradeOff, ...explorer }: Explorer, dataLink: H
   const reducedNote = explorer.isReduced
     ? "This sweep is too large for the page to hold all metrics and layouts. "
     : "";
-  const controls = html`<form class="controls" name="explorer" hidden>${select("Metric", "metric", options(metrics, first.metric))}${select("x axis", "by", xOptions)}${log}<span class="none">Click a point for the commands that repeat its runs.</span></form>`;
+  const controls = html`<form class="controls" name="explorer" autocomplete="off" hidden>${select("Metric", "metric", options(metrics, first.metric))}${select("x axis", "by", xOptions)}${log}<span class="none">Click a point for the commands that repeat its runs.</span></form>`;
   return html`<section class="explorer" aria-labelledby="explorer"><h3 id="explorer">Explorer</h3>
 ${views.length === 0 ? "" : controls}<noscript><p>The explorer needs JavaScript.</p></noscript>
 <div class="explorer-cards">${cards}</div>
-<p class="data">${reducedNote}<code>npx resonance report <span data-file="">DIR</span> --metric METRIC</code> gives any metric as a table or figure. ${dataLink}</p>
+<p class="data">${reducedNote}<code>npx resonance report <span data-file="">DIR</span> --metric METRIC</code> gives any metric as a table or figure.</p>
 <script type="application/json" id="explorer-data">${embeddedJson(data)}</script></section>`;
 }

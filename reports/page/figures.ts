@@ -32,8 +32,16 @@ function figure(id: string, { title, description, isWide }: Chart, svg: string |
 <h3 id="title-${id}">${title}</h3>
 <div class="chart" data-chart="${id}"></div><noscript><div class="picture">${picture}</div></noscript>
 <figcaption id="about-${id}">${keepUnitsTogether(description)}</figcaption>
-<p class="save" hidden><button type="button" data-save="svg" data-of="${id}" aria-label="Save “${title}” as SVG">SVG</button><button type="button" data-save="png" data-of="${id}" aria-label="Save “${title}” as PNG">PNG</button></p>
+${saveButtons(id, title)}
 </figure>`;
+}
+
+function saveButtons(id: string, title: string): Html {
+  const buttons = ["svg", "png"].map(
+    (form) =>
+      html`<button type="button" data-save="${form}" data-of="${id}" aria-label="Save “${title}” as ${form.toUpperCase()}">${form.toUpperCase()}</button>`,
+  );
+  return html`<p class="save" hidden>${buttons}</p>`;
 }
 
 /** A figure in the style for papers, which needs no script. */
@@ -41,7 +49,7 @@ export function paperFigure(id: string, title: string, svg: string): Html {
   // Every such figure numbers its clip paths from the start.
   const picture = inlineSvg(svg).replace(/ id="|="url\(#/g, (start) => `${start}${id.replace(/\W/g, "-")}-`);
   return html`<figure id="paper-${id}"><h3>${title}</h3>
-<div class="paper" role="img" aria-label="${title}; the tables have its values">${new Html(picture)}</div></figure>`;
+<div class="paper" role="img" aria-label="${title}; the tables have its values">${new Html(picture)}</div>${saveButtons(id, title)}</figure>`;
 }
 
 /** Strips the XML declaration, and the inline styles that the page's CSP would block. */

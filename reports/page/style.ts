@@ -176,7 +176,7 @@ details>figure,details>.figures{margin-top:.5rem}
 .explorer figure{flex:1 1 auto;max-width:100%}
 .explorer figure form{display:flex;flex-wrap:wrap;gap:.3rem 1.2rem;font-size:.85rem;margin-bottom:.5rem}
 .explorer [hidden]{display:none!important}
-.explorer .plot{overflow-x:auto}
+.explorer h3:has(~.save){padding-right:9.5rem}
 .explorer .plot svg{background:none!important;display:block;max-width:100%;height:auto;margin:auto}
 .explorer .plot .mark-symbol path{stroke:transparent;stroke-width:6;cursor:pointer}
 .explorer .runs,.explorer figcaption{contain:inline-size}

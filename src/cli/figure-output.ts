@@ -1,6 +1,8 @@
 /** Figures for papers: `report --chart`, and the figure formats of `--metric`. */
+
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
+import { shellCommand } from "../../models/base/shell-command.ts";
 import { titleLine } from "../../reports/answer/answer.ts";
 import { type Picture, writeCaption } from "../../reports/figure/picture.ts";
 import type { FigureFormat } from "../features/plot/index.ts";
@@ -15,12 +17,15 @@ interface PaperFigure {
   readonly picture: Picture;
   /** The results that it is of, for its caption. */
   readonly source: string;
-  readonly warnings: readonly string[];
+  /** Those that concern only this figure. */
+  readonly warnings?: readonly string[];
+  /** Whether the results have further warnings, which are not repeated. */
+  readonly hasOtherWarnings: boolean;
 }
 
 /** Writes a figure into a result folder. Its path goes to stdout, for scripts; caption, notes and warnings go to stderr. */
 export const printFigure = Effect.fnUntraced(function* (folder: string, figure: PaperFigure, format: FigureFormat) {
-  const { picture, source } = figure;
+  const { picture, source, hasOtherWarnings } = figure;
   const { path, warnings } = yield* attempt(
     async () => (await import("../features/plot/index.ts")).writeFigure(folder, picture, format),
     toPlotFailure,
@@ -29,7 +34,10 @@ export const printFigure = Effect.fnUntraced(function* (folder: string, figure: 
   yield* printToStderr(
     `Caption: ${sentences.join(" ")}`,
     ...notes.map((note) => `Note: ${note}`),
-    ...[...figure.warnings, ...warnings].map((warning) => `Warning: ${warning}`),
+    ...[...(figure.warnings ?? []), ...warnings].map((warning) => `Warning: ${warning}`),
+    ...(hasOtherWarnings
+      ? [`The results have warnings: ${shellCommand("npx resonance report", folder, "--full")}`]
+      : []),
   );
   yield* print(`${join(folder, path)}\n`);
 });
@@ -51,7 +59,7 @@ async function findRunChart(folder: string, name: string): Promise<PaperFigure> 
   return {
     picture: pickPicture(await listRunPictures(run), name),
     source: titleLine(answer),
-    warnings: answer.warnings,
+    hasOtherWarnings: answer.warnings.length > 0,
   };
 }
 
@@ -67,5 +75,9 @@ async function findSweepChart(folder: string, name: string): Promise<PaperFigure
   const countsSeeds = "spec" in picture && name !== "answer";
   const facts = example || countsSeeds ? answer.facts.slice(0, -1) : answer.facts;
   const ofExample = example ? [example.factors, example.settings, `seed ${example.seed}`].filter(Boolean) : [];
-  return { picture: { ...picture, name }, source: titleLine({ title, facts: [...facts, ...ofExample] }), warnings };
+  return {
+    picture: { ...picture, name },
+    source: titleLine({ title, facts: [...facts, ...ofExample] }),
+    hasOtherWarnings: warnings.length > 0,
+  };
 }

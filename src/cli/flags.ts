@@ -72,7 +72,7 @@ export const json = switchFlag("json", "Print one JSON document");
 
 export const withLog = switchFlag(
   "with-log",
-  "Embed the scenario's input files in the page, so that it can simulate without asking for them",
+  "Put the log's readings, texts and node names on the page, and embed all input files, so that it simulates without asking for them",
 );
 
 /** Numbers that are written like the values of a sweep: "1,2,3" or "1..10". */

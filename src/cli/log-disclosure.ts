@@ -2,14 +2,12 @@
 
 import { shortList } from "../../models/data/table/name-text.ts";
 import { printable } from "../../reports/terminal-text.ts";
-import type { LogDisclosure } from "../features/command-result.ts";
 
 const LISTED_COPIES_MAX = 3;
 
-/** One line, or none if the folder has neither a copy of a log nor its texts. */
-export function disclosureLines({ copies, quotesTexts }: LogDisclosure): readonly string[] {
-  if (copies.length === 0) return quotesTexts ? ["The page quotes texts of your log."] : [];
+/** One line, or none without copies. @param copies the paths of the logs' copies in the folder */
+export function disclosureLines(copies: readonly string[] = []): readonly string[] {
+  if (copies.length === 0) return [];
   const what = copies.length === 1 ? "a copy of your log" : "copies of your logs";
-  const quoted = quotesTexts ? ", and the page quotes texts" : "";
-  return [`The folder has ${what} (${printable(shortList(copies, LISTED_COPIES_MAX))})${quoted}.`];
+  return [`The folder has ${what} (${printable(shortList(copies, LISTED_COPIES_MAX))}).`];
 }

@@ -2,6 +2,7 @@
 
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
+import { diagnosticLines } from "../../models/base/diagnostics/diagnostic.ts";
 import { titleLine } from "../../reports/answer/answer.ts";
 import type { NodeSource, OutputRequest, StudyOutput } from "../features/plot/index.ts";
 import type { StudyRequest } from "../features/sweep/study-plan.ts";
@@ -144,8 +145,15 @@ export const printOutput = Effect.fnUntraced(function* (
     const figure = yield* attempt(async () => output.figure!(), toPlotFailure);
     // The last fact is the seeds, which the figure's note counts.
     const source = titleLine({ ...answer, facts: answer.facts.slice(0, -1) });
-    const warnings = answer.warnings.filter((warning) => !printed.includes(warning));
-    yield* printFigure(folder, { picture: { ...figure, title: answer.tables[0].caption }, source, warnings }, format);
+    const ofResults = new Set(study?.diagnostics.map(({ code }) => code));
+    const own = diagnosticLines(
+      (answer.diagnostics ?? []).filter(({ code }) => !ofResults.has(code)),
+      "warning",
+    );
+    const warnings = own.filter((warning) => !printed.includes(warning));
+    const hasOtherWarnings = printed.length === 0 && answer.warnings.length > own.length;
+    const picture = { ...figure, title: answer.tables[0].caption };
+    yield* printFigure(folder, { picture, source, warnings, hasOtherWarnings }, format);
   } else if (format === "markdown" && study?.code && (request.metric ?? request.at) === undefined) {
     // Only a sweep has a code. Its reason, expectations and reference curves need the rest of its folder.
     yield* printTable({ ...output, answer: (yield* analyseStudy(folder, study)).answer }, format, isJson, isFull);

@@ -69,7 +69,7 @@ export const report = Command.make(
       if (hasResults || !existsSync(join(folder, REPORT_FILE))) {
         const analysis = yield* analyseStudy(folder, study);
         const logs = withLog ? yield* locateLogs(folder, study) : undefined;
-        yield* writeReportPage(folder, analysis, { ...logs, withPng: png }).pipe(
+        yield* writeReportPage(folder, analysis, { ...logs, withLog, withPng: png }).pipe(
           Effect.tapError(() => printConclusion(analysis)),
         );
         // The page of `advise` leads with its recommendation instead.

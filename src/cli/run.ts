@@ -236,13 +236,13 @@ const runIntoFolder = Effect.fnUntraced(function* (
       if (staging.cleared.length > 0)
         yield* printToStderr(`Cleaned up after a killed run (${staging.cleared.join(", ")}).`);
       const outcome = yield* simulate(staging);
-      const { files, result, disclosure } = outcome;
+      const { files, result, logCopies } = outcome;
       const publish =
         files instanceof Error ? Effect.fail(toFailure(files)) : attemptSync(() => publishFolder(staging, files!));
       // Print the results even if the disk is full: the run may have taken an hour.
       yield* Effect.tapError(publish, () => show(result));
       const where = `Report: ${join(folder, REPORT_FILE)}    Details: ${shellCommand("npx resonance report", withSlashes(folder))} --full${trialHint(result)}`;
-      yield* Effect.ensuring(show(result), printToStderr(...(disclosure ? disclosureLines(disclosure) : []), where));
+      yield* Effect.ensuring(show(result), printToStderr(...disclosureLines(logCopies), where));
       return outcome;
     }),
     (staging) => Effect.sync(() => discardStaging(staging)),

@@ -17,13 +17,13 @@ export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyR
 /** Writes the page of a study into its folder. */
 export function writeReportPage(
   folder: string,
-  { view }: StudyReport,
+  report: StudyReport,
   options?: StudyPageOptions,
 ): Effect.Effect<void, Failure> {
   const onNote = (note: string) => Effect.runFork(printToStderr(note));
   return Effect.tryPromise({
     try: async () =>
-      (await import("../features/sweep/write-page.ts")).writeStudyPage(folder, view, { ...options, onNote }),
+      (await import("../features/sweep/write-page.ts")).writeStudyPage(folder, report, { ...options, onNote }),
     catch: (error) =>
       error instanceof Error && error.name === "FolderError"
         ? new Failure({ sentences: [error.message], exitCode: EXIT.notWritten })

@@ -187,11 +187,11 @@ export const sweep = Command.make(
       yield* writeReportPage(folder, report, {
         logsOf: flags.withLog ? flags.file : undefined,
       });
-      const disclosure = yield* attempt(async () =>
-        (await import("../features/sweep/study-disclosure.ts")).findStudyDisclosure(folder, report),
+      const logs = yield* attempt(async () =>
+        (await import("../features/stored-sweep/stored-study.ts")).loadSensorLogs(folder),
       );
       yield* printToStderr(
-        ...disclosureLines(disclosure),
+        ...disclosureLines(logs.flatMap(({ copy }) => copy ?? [])),
         `Report: ${join(folder, "report.html")}    Details: ${shellCommand("npx resonance report", withSlashes(folder))} --full`,
       );
       const { warnings, diagnostics = [] } = report.answer;

@@ -43,11 +43,3 @@ export interface ProtocolProgress {
 }
 
 export type OnStage = (stage: JobStage) => void;
-
-/** What a result folder reveals of the logs that its sensors replay. */
-export interface LogDisclosure {
-  /** The paths of their copies in the folder. */
-  readonly copies: readonly string[];
-  /** Whether the page quotes their texts. */
-  readonly quotesTexts: boolean;
-}

@@ -44,6 +44,12 @@ export function definitionOf(code: DiagnosticCode): CodeDefinition {
   return DEFINITIONS[code] ?? DEFINITIONS.uncoded;
 }
 
+/** One sentence on a code, without figures or names. */
+export function summaryOf(code: DiagnosticCode): string {
+  const { cause, summary = cause.split(/(?<=\.) /u)[0] } = definitionOf(code);
+  return summary;
+}
+
 /** Creates a diagnostic at its code's usual level, unless `details` gives another. */
 export function diagnose(
   code: DiagnosticCode,

@@ -193,6 +193,24 @@
     download(await pictureOf(drawing, view, form), `${id}.${form}`);
   }
 
+  /** Pixels of a saved PNG for each point of a figure. */
+  const FIGURE_SCALE = 4;
+
+  /** Saves a figure that came drawn. Its markup has the light colours. @param {Element} figure @param {string} id @param {string} form */
+  async function saveFigure(figure, id, form) {
+    const svg = new Blob([new XMLSerializer().serializeToString(figure)], { type: "image/svg+xml" });
+    if (form === "svg") return download(svg, `${id}.svg`);
+    const image = new Image();
+    image.src = URL.createObjectURL(svg);
+    await image.decode();
+    const canvas = document.createElement("canvas");
+    canvas.width = FIGURE_SCALE * image.width;
+    canvas.height = FIGURE_SCALE * image.height;
+    canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+    URL.revokeObjectURL(image.src);
+    canvas.toBlob((blob) => download(blob, `${id}.png`));
+  }
+
   /** @param {Blob | null} blob @param {string} name */
   function download(blob, name) {
     if (blob === null) return;
@@ -282,7 +300,10 @@
   document.addEventListener("click", ({ target }) => {
     if (!(target instanceof HTMLElement)) return;
     const { save: form, of } = target.dataset;
-    if (form !== undefined && of !== undefined) save(of, form);
+    if (form === undefined || of === undefined) return;
+    const figure = target.closest("figure")?.querySelector(".paper svg");
+    if (figure) saveFigure(figure, of, form);
+    else save(of, form);
   });
   readyForPrint();
   chooseFirst();

@@ -21,6 +21,7 @@ function startExplorer({ vega, showTip, download, element }) {
   const data = JSON.parse(document.getElementById("explorer-data")?.textContent ?? "");
   /** Figures are laid out in points, for paper; a screen shows them larger. */
   const ZOOM = 1.8;
+  const isPhone = matchMedia("(max-width: 40rem)");
   const metricAt = (/** @type {string} */ path) => data.metrics.find((metric) => metric.path === path);
   const missed = metricAt("missedAlarms");
 
@@ -61,13 +62,16 @@ function startExplorer({ vega, showTip, download, element }) {
   }
 
   /** The layout's specification with the metric's title, scale and values. @param {Layout} layout @param {Metric} metric @param {Metric | undefined} xMetric @param {Mark[]} marks @param {boolean} isLog */
-  function specOf({ spec, kind }, metric, xMetric, marks, isLog) {
-    const scale = kind === "heat" ? /^fill$/ : /(^|_)y$/;
+  function specOf(layout, metric, xMetric, marks, isLog) {
+    const { spec, notes } = (isPhone.matches && layout.narrow) || layout;
+    const methods = [...new Set([metric.method, xMetric?.method ?? metric.method])].sort().join(" ");
+    const titled = { ...spec, title: { .../** @type {object} */ (spec.title), text: notes[methods] } };
+    const scale = layout.kind === "heat" ? /^fill$/ : /(^|_)y$/;
     const titles = new Map([
       [data.placeholder, isLog ? `${metric.title}, log scale` : metric.title],
       [data.xPlaceholder, xMetric?.title ?? ""],
     ]);
-    return JSON.parse(JSON.stringify(spec), (key, value) => {
+    return JSON.parse(JSON.stringify(titled), (key, value) => {
       if (titles.has(value)) return titles.get(value);
       if (key === "signal" && typeof value === "string") return withTitles(value, titles);
       if (value?.name === data.dataName) return { ...value, values: marks };
@@ -80,6 +84,24 @@ function startExplorer({ vega, showTip, download, element }) {
   function estimateText({ estimates }, arm) {
     const [mean, low, high] = estimates[arm];
     return low === undefined ? `${mean ?? "not defined"}` : `${mean} [${low}, ${high}]`;
+  }
+
+  /** A row for each drawn arm, with its estimates. @param {Mark[]} marks @param {Metric} metric @param {Metric | undefined} xMetric */
+  function csvOf(marks, metric, xMetric) {
+    const shown = xMetric === undefined ? [metric] : [metric, xMetric];
+    const heads = ["metric,unit,method,value,low,high", "xMetric,xUnit,xMethod,xValue,xLow,xHigh"];
+    const rows = [...new Set(marks.map(({ arm }) => arm))].map((arm) => [
+      data.arms[arm].csv,
+      ...shown.flatMap(
+        ({
+          csv,
+          estimates: {
+            [arm]: [mean, low, high],
+          },
+        }) => [csv, mean, low, high],
+      ),
+    ]);
+    return [[data.csvHead, ...heads.slice(0, shown.length)], ...rows].map((row) => `${row.join(",")}\r\n`).join("");
   }
 
   /** A command for each run of a mark, with the run's value where the page holds it. @param {Mark} mark */
@@ -109,6 +131,7 @@ function startExplorer({ vega, showTip, download, element }) {
     /** @type {import("vega").View | undefined} */
     let view;
     let name = "";
+    let csv = "";
 
     /** The metric on the card's x axis, if it has one. */
     function chosenXMetric() {
@@ -141,7 +164,6 @@ function startExplorer({ vega, showTip, download, element }) {
       const isCut = (/** @type {Mark} */ { low }) => isLog && low <= 0;
       const marks = known.map((mark) => (isCut(mark) ? { ...mark, low: undefined, high: undefined } : mark));
       caption.textContent = [
-        missed && [metric, xMetric].includes(missed) && layout.missedNote ? `${layout.missedNote} ` : "",
         known.length < all.length ? "Infinite and undefined values are not drawn. " : "",
         ...[...new Set([metric, xMetric])].map((shown) => (shown?.note ? `${shown.note} ` : "")),
         wantsLog && !isLog ? "The scale stays linear, because some values are zero." : "",
@@ -149,6 +171,7 @@ function startExplorer({ vega, showTip, download, element }) {
       ].join("");
       runs.replaceChildren();
       name = xMetric === undefined ? `${kind}-${metric.path}` : `${metric.path}-by-${xMetric.path}`;
+      csv = csvOf(marks, metric, xMetric);
       view?.finalize();
       const runtime = vega.parse(specOf(layout, metric, xMetric, marks, isLog), undefined, { ast: true });
       view = new vega.View(
@@ -169,15 +192,18 @@ function startExplorer({ vega, showTip, download, element }) {
       await view.runAsync();
       const svg = plot.querySelector("svg");
       const width = Number(svg?.getAttribute("width"));
-      if (svg !== null) Object.assign(svg.style, { width: `${ZOOM * width}px`, minWidth: `${width}px` });
+      if (svg !== null) svg.style.width = `${ZOOM * width}px`;
     }
 
     own.addEventListener("change", draw);
+    isPhone.addEventListener("change", draw);
     if (kind === "lines" || kind === "heat") shared.addEventListener("change", draw);
     plot.addEventListener("pointerleave", (event) => showTip(null, event, null, null));
     card.querySelector(".save")?.addEventListener("click", async ({ target }) => {
       if (!(target instanceof HTMLButtonElement) || view === undefined) return;
-      if (target.value === "svg") download(new Blob([await view.toSVG()], { type: "image/svg+xml" }), `${name}.svg`);
+      if (target.value === "csv") download(new Blob([csv], { type: "text/csv" }), `${name}.csv`);
+      else if (target.value === "svg")
+        download(new Blob([await view.toSVG()], { type: "image/svg+xml" }), `${name}.svg`);
       else (await view.toCanvas(4)).toBlob((blob) => download(blob, `${name}.png`));
     });
     draw();

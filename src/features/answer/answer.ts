@@ -276,7 +276,7 @@ function dominantStates(result: RunResult): readonly string[] {
     Map.groupBy(dominant, ({ load }) => load),
     ([load, group]) => {
       const range = shareRange(group.map(({ share }) => share));
-      return `${load} takes ${range} of the energy (without self-discharge) with ${joinList(group.map(({ name }) => name))}.`;
+      return `${load} takes ${range} of the network's energy (without self-discharge) with ${joinList(group.map(({ name }) => name))}.`;
     },
   );
 }

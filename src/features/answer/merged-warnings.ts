@@ -1,6 +1,6 @@
 /** A summary has one warning for each cause. It names its rows as the table does, and quotes no figures that only one of them has. */
 
-import { type Diagnostic, type DiagnosticCode, definitionOf } from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, type DiagnosticCode, summaryOf } from "../../../models/base/diagnostics/diagnostic.ts";
 import { count } from "../../../models/base/number-format.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { joinList } from "../../../models/base/text-format.ts";
@@ -113,7 +113,7 @@ function quotesOneRow(study: Study, lead: Diagnostic, alike: readonly Diagnostic
 function stateCause({ code, path, values }: Diagnostic, alike: readonly Diagnostic[]): string {
   if (values.causes !== undefined && Object.hasOwn(CAUSE_TEXTS, `${values.cause}`))
     return stateLoss(values.cause as MissCause, alike);
-  const { cause, summary = cause.split(/(?<=\.) /u)[0] } = definitionOf(code);
+  const summary = summaryOf(code);
   if (path === "warmup" && values.suggestedWarmupS !== undefined) {
     const durationS = Math.max(...alike.map((diagnostic) => Number(diagnostic.values.suggestedDurationS ?? 0)));
     const duration = durationS > 0 ? ` and duration to ${lengthText(durationS)}` : "";

@@ -118,7 +118,6 @@ export function siteFacts(study: Study): readonly string[] {
       `on ${joinList(batteries.map(batteryName))}`,
     hasSolarPanels && "with solar power",
   ].filter(Boolean);
-  const hops = arms.flatMap(completedRuns).reduce((most, run) => Math.max(most, run.routeHops?.max ?? 0), 0);
   const rest = studyFacts(study).slice(variesNodeCount(axes) ? 0 : 1);
   return [
     isOneProtocolSwept(study) && new ArmNames(study).protocol(arms[0].protocol),
@@ -129,9 +128,19 @@ export function siteFacts(study: Study): readonly string[] {
       !variesSiteFile(axes) &&
       (gateways === 0 ? "no gateway" : `${count(gateways)} gateways`),
     textEncoder !== undefined && isFixed(/(^|\.)encoder(\.kind|\.model)?$/u) && `encoder ${textEncoder}`,
-    hops > 0 && siteTables(study).length === 0 && (hops === 1 ? "1 hop" : `up to ${hops} hops`),
+    siteTables(study).length === 0 && hopsFact(arms),
     ...rest,
   ].filter((fact) => fact !== false);
+}
+
+/** The most hops that a message took; a range if the rows differ in that, as a flood does from routes. */
+function hopsFact(arms: Study["arms"]): string | false {
+  const longest = arms
+    .map((arm) => completedRuns(arm).reduce((most, run) => Math.max(most, run.routeHops?.max ?? 0), 0))
+    .filter((hops) => hops > 0)
+    .sort((a, b) => a - b);
+  if (longest.length === 0) return false;
+  return longest.at(-1) === 1 ? "1 hop" : `up to ${[...new Set([longest[0], longest.at(-1)])].join("–")} hops`;
 }
 
 /** More kinds of board would not fit on the line. */

@@ -63,7 +63,7 @@ export function withSummary(
   const versus = compared?.pairs.length ? compared : undefined;
   const arms = groups.flatMap(({ rows }) => rows.map(({ arm }) => arm));
   const filled = fillTable(decision, groups, columns, versus);
-  const parts = partsTables(decision, groups, versus !== undefined);
+  const parts = partsTables(decision, groups, columns, versus !== undefined);
   const briefNotes = [
     ...(isAsked || hasRivals(decision) ? [] : equalRowNotes([filled, ...parts])),
     ...filled.notes,

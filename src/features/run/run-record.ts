@@ -82,6 +82,11 @@ function rerunCommands(run: OpenedRun): Pick<Manifest, "command" | "repeat"> {
 export type PageSource = Pick<RunArtifacts, "result" | "tables" | "resolvedText" | "manifest"> &
   Partial<Pick<RunArtifacts, "scenarioText" | "inputs">>;
 
+/** The files that a run's sensors replay. */
+export function listLogs({ files }: Pick<Manifest, "files">): Manifest["files"] {
+  return files.filter(({ setting }) => /\bsensor\.file\b/.test(setting));
+}
+
 /** A run that has just ended. Folders of earlier versions lack the conclusion. */
 export type ConcludedRun = RunArtifacts & { readonly result: { readonly conclusion: Conclusion } };
 

@@ -89,6 +89,12 @@ export function loadSensorLogs(folder: string): Promise<readonly { name: string;
   });
 }
 
+/** Whether a column of a sweep's log names its nodes. */
+export function hasNodeColumn(folder: string): Promise<boolean> {
+  const query = "SELECT 1 FROM worlds WHERE json_extract(settings, '$.sensor.node') IS NOT NULL";
+  return withStoredSweep(folder, (store) => store.statement(query).get() !== undefined);
+}
+
 /** Extracts the possibly quoted scenario path from a study's command. */
 const SCENARIO_ARGUMENT = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|"([^"]*)"|(\S+))/;
 

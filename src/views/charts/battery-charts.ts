@@ -39,7 +39,7 @@ function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | und
     id: "battery",
     title: "Projected node lifetimes",
     description:
-      "Share of nodes still alive, projected from each node's mean current in this run. A line leaves the top at the first node death; later steps ignore that deaths change the routes and loads, which lifetime: followed simulates.",
+      "Share of nodes still alive, projected from each node's mean current in this run. A line leaves the top at the first node death; later steps ignore that deaths change the routes and loads (to simulate that, set “lifetime: followed”).",
     valueTitle: "nodes alive (projected)",
     unit: "",
     time,

@@ -1,5 +1,6 @@
 /** Vega-Lite specification of the network map. */
 
+import { medianOf } from "../../../models/base/median.ts";
 import { logTicks } from "../../../reports/charts/chart-values.ts";
 import { selectParam, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, INK, SOFT_INK } from "../../../reports/charts/theme.ts";
@@ -21,6 +22,8 @@ const RING_AREA_PX2 = 200;
 /** Share of its part of the map that a node of a large network covers, so that routes show between nodes. Our choice. */
 const NODE_COVER = 0.35;
 const NODE_AREA_MIN_PX2 = 4;
+/** Among few nodes, each covers this share of the way to its neighbour. A small one has no room for its number. Our choices. */
+const NUMBERED_NODE = { cover: 0.5, minPx: 4, legiblePx: 9, maxPx: 16 };
 /** Colours use a log scale if max ÷ min exceeds this. */
 const LOG_SCALE_RATIO = 20;
 
@@ -34,7 +37,10 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
   const isMany = data.nodes.length > NUMBERED_MAX;
   const areaPerNodePx2 = `${(box.width * box.height) / data.nodes.length} / pow(${unitsPerPx(box)}, 2)`;
   const sizeMax = Math.max(70, 30_000 / data.nodes.length);
-  const size = isMany ? `clamp(${NODE_COVER} * ${areaPerNodePx2}, ${NODE_AREA_MIN_PX2}, ${sizeMax})` : "260";
+  const diameterPx = isMany ? "" : numberedDiameterPx(data.nodes, box);
+  const size = isMany
+    ? `clamp(${NODE_COVER} * ${areaPerNodePx2}, ${NODE_AREA_MIN_PX2}, ${sizeMax})`
+    : `pow(${diameterPx}, 2)`;
   // A full outline would hide the colour of a small node.
   const outlinePx = isMany ? 0.15 : 1;
   const { nodes } = data;
@@ -75,7 +81,14 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
   const hopCounts = {
     data: { values: shadings.map(({ protocol, index, hops }) => ({ protocol, index, hops })) },
     transform: [ofProtocol, { flatten: ["index", "hops"] }, { filter: "datum.hops > 0" }, ...lookUpNode],
-    mark: { type: "text", fontSize: 10, fontWeight: "bold", color: "#16181d", tooltip: null },
+    mark: {
+      type: "text",
+      fontSize: { expr: `min(10, ${diameterPx} - 2)` },
+ opacity: { expr: `${diameterPx} < ${NUMBERED_NODE.legiblePx} ? 0 : 1` },
+      fontWeight: "bold",
+      color: "#16181d",
+      tooltip: null,
+    },
     encoding: { x, y, text: { field: "hops", type: "quantitative" } },
   };
   const firstToDie = {
@@ -139,6 +152,14 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
       ...(data.firstToDie.length === 0 ? [] : [firstToDie]),
     ],
   });
+}
+
+/** Vega expression for the diameter of a few nodes, which follows their median distance at the chart's width. */
+function numberedDiameterPx(nodes: readonly MapNode[], box: BoundingBox): string {
+  const { cover, minPx, maxPx } = NUMBERED_NODE;
+  const toNearest = ({ x, y }: MapNode): number =>
+    Math.min(box.width + box.height, ...nodes.map((other) => Math.hypot(other.x - x, other.y - y) || Infinity));
+  return `clamp(${cover * medianOf(nodes.map(toNearest))} / ${unitsPerPx(box)}, ${minPx}, ${maxPx})`;
 }
 
 /** Nodes without a value, such as gateways, get the theme's default colour. */

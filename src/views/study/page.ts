@@ -7,7 +7,7 @@ import { type Answer, createAnswer, section, type Table } from "../../../reports
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { formatCsv } from "../../../reports/csv.ts";
 import { renderChartControls } from "../../../reports/page/controls.ts";
-import { dataFigure, dataLink } from "../../../reports/page/data-figure.ts";
+import { dataFigure } from "../../../reports/page/data-figure.ts";
 import type { PageSimulator } from "../../../reports/page/embedded-simulator.ts";
 import { explorerSection } from "../../../reports/page/explorer.ts";
 import { buildClientChartData, type PlacedChart, paperFigure, renderFigures } from "../../../reports/page/figures.ts";
@@ -66,6 +66,7 @@ export function renderStudyPage(
     about: study.description ?? "",
     answer: { ...answer, sections: [...section("expectations", "Expectations", view.expected), ...answer.sections] },
     reasons: comparison === undefined ? adviceReasons(view) : undefined,
+    omitsLog: view.omitsLog,
     chart,
     curves: html`${figure("curves", CURVES_TITLE)}${figure("curves-narrow", CURVES_TITLE)}`,
     colours: new Map(protocols.map(({ protocol, colour }) => [protocol, colour])),
@@ -73,7 +74,7 @@ export function renderStudyPage(
 ${folded("More charts", html`${moreCharts}`)}`,
     why: html`${figure("alive", SURVIVAL_TITLE)}${exampleSection(view, renderChartControls(toggles, exampleCharts), exampleCharts)}${view.flip?.section ?? ""}`,
     explore: html`${typeof simulator === "object" ? missedAlarmList(view.sites, view.metric) : ""}
-${explorer === undefined ? "" : explorerSection(explorer, dataLink(SETTINGS_FILE, view.settings))}`,
+${explorer === undefined ? "" : explorerSection(explorer)}`,
     method: html`${folded("Progress of the search", html`${figure("search", SEARCH_TITLE)}`)}
 ${methodParts(study, comparison === undefined || view.silence !== undefined ? view.confidence : [])}`,
     chartData: buildClientChartData(exampleNames, [...shown, ...exampleCharts]),

@@ -33,13 +33,28 @@ const CHANGES: { readonly [aspect in Aspect]?: readonly [string, string, string]
 /** Whether a contrast is of a cost, which can lack a ratio, as where one side sends nothing. */
 export const isCost = ({ aspect }: Contrast): boolean => aspect in CHANGES;
 
+/** A contrast that a sentence may state of two protocols at once. */
+export interface SharedContrast extends Contrast {
+  /** The second protocol's figures against the same rival. They lie on the same side of it. */
+  readonly twin?: Pick<Contrast, "values" | "ratio">;
+}
+
+/** "2.4 to 2.8", or the one figure if they are equal. */
+function figureRange(figures: readonly string[]): string {
+  const toNumber = (figure: string): number => Number(figure.replaceAll(",", ""));
+  return [...new Set(figures)].sort((a, b) => toNumber(a) - toNumber(b)).join(" to ");
+}
+
 /** "2.2 times as long", "34 % longer" or "95 % fewer", for a cost with a ratio. */
-function changeText({ aspect, ratio }: Contrast): string {
+function changeText({ aspect, ratio, twin }: SharedContrast): string {
   const [multiple, more, less] = CHANGES[aspect]!;
   const { mean } = ratio!;
-  if (mean >= FAR_RATIO) return `${withDigits(mean, 2)} times ${multiple}`;
-  const percent = 100 * Math.abs(mean - 1);
-  return `${percent < 10 ? Math.round(percent) : distinctFigures([percent], "%")[0]} % ${mean > 1 ? more : less}`;
+  const means = [mean, twin?.ratio?.mean ?? mean];
+  if (mean >= FAR_RATIO) return `${figureRange(means.map((factor) => withDigits(factor, 2)))} times ${multiple}`;
+  const percents = means
+    .map((factor) => 100 * Math.abs(factor - 1))
+    .map((percent) => (percent < 10 ? `${Math.round(percent)}` : distinctFigures([percent], "%")[0]));
+  return `${figureRange(percents)} % ${mean > 1 ? more : less}`;
 }
 
 /** "2.03 to 2.29"; "" if the ratio has no interval. */
@@ -86,16 +101,19 @@ const QUALITY_WORDS: { readonly [aspect in Aspect]?: readonly [string, string] }
 };
 
 /** A gain or a price: "95 % fewer bytes", "more error (4.3 against 0.81 %)". */
-export function clauseText(contrast: Contrast, { title, unit, perBase }: ScaledColumn): string {
+export function clauseText(contrast: SharedContrast, { title, unit, perBase }: ScaledColumn): string {
   const { aspect, values, isUncertain } = contrast;
   const doubt = isUncertain ? "perhaps " : "";
   const words = QUALITY_WORDS[aspect];
   if (words === undefined) return `${doubt}${changeText(contrast)} ${aspect === "bytes" ? aspect : title}`;
-  const figures = distinctFigures(
-    values.map((value) => value * perBase),
-    unit,
-  );
-  return `${doubt}${words[values[0] > values[1] ? 0 : 1]} (${figures.join(" against ")} ${unit})`;
+  const print = (pair: readonly number[]) =>
+    distinctFigures(
+      pair.map((value) => value * perBase),
+      unit,
+    );
+  const [own, other] = print(values);
+  const [twin] = print(contrast.twin?.values ?? values);
+  return `${doubt}${words[values[0] > values[1] ? 0 : 1]} (${figureRange([own, twin])} against ${other} ${unit})`;
 }
 
 /** A change in the head-to-head table: a cost's ratio, or a quality's difference, which is judged only if it is notable. */

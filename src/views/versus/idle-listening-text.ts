@@ -1,5 +1,6 @@
 /** Words the share of idle listening in a comparison. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import type { IdleListening } from "../../study/versus/idle-listening.ts";
 
@@ -8,7 +9,7 @@ export function idleListeningLines(idle: IdleListening | undefined): readonly st
   if (idle === undefined) return [];
   const { share, settings, isTunable, hasWarning } = idle;
   const predicates = [
-    !hasWarning && `takes at least ${Math.floor(100 * share)} % of the energy in every row`,
+    !hasWarning && `takes at least ${formatShare(share)} of the network's energy in every row`,
     settings.length > 0 && `depends on ${joinList(settings)}${isTunable ? ", which sweep --tune can choose" : ""}`,
   ].filter((predicate) => predicate !== false);
   return predicates.length > 0 ? [`Idle listening ${predicates.join(", and ")}.`] : [];

@@ -1,9 +1,11 @@
+import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { rolldown } from "rolldown";
+import { launch } from "../../../src/tools/chromium.ts";
 
-export { launch } from "../../../src/tools/chromium.ts";
 export { chromiumPath } from "../../../src/tools/system-tools.ts";
+export { launch };
 
 /** Unfolds and scrolls through the page to trigger the lazy rendering of its charts, then back to the top. */
 export async function reachAllCharts(page: Page): Promise<void> {
@@ -52,4 +54,32 @@ export async function bundleScript(input: string, name?: string): Promise<string
   const { output } = await bundle.generate({ format: "iife", name, minify: true });
   await bundle.close();
   return output[0].code.replaceAll("</script", "<\\/script");
+}
+
+/** What a test can do in every browser. */
+export interface Tab {
+  /** Loads a page afresh. */
+  open(url: string): Promise<void>;
+  /** The value of an expression, as JSON has it. */
+  // biome-ignore lint/suspicious/noExplicitAny: the page's data
+  evaluate(code: string): Promise<any>;
+  /** The file that an expression makes the browser save. */
+  download(code: string): Promise<{ readonly name: string; readonly content: Buffer }>;
+  close(): Promise<void>;
+}
+
+export async function openChromium(): Promise<Tab> {
+  const browser = await launch();
+  const page = await browser.newPage();
+  return {
+    open: async (url) => {
+      for (const next of ["about:blank", url]) await page.goto(next);
+    },
+    evaluate: (code) => page.evaluate(code),
+    download: async (code) => {
+      const [download] = await Promise.all([page.waitForEvent("download"), page.evaluate(code)]);
+      return { name: download.suggestedFilename(), content: readFileSync(await download.path()) };
+    },
+    close: () => browser.close(),
+  };
 }

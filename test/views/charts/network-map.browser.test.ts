@@ -11,18 +11,31 @@ sensor: { kind: vibration, every: 1 min }
 protocols: { deadband: { delta: 1 Hz } }
 `;
 
-it.skipIf(chromiumPath === undefined)("the map of a line shows the title of its y axis at every width", async () => {
-  const { folder, write, remove } = temporaryFolder();
-  onTestFinished(remove);
-  const out = join(folder, "out");
-  expect(await called("run", write("line.yaml", SCENARIO), "--workers", "1", "--out", out)).toMatchObject({ code: 0 });
-  const browser = await launch();
-  onTestFinished(() => browser.close());
-  for (const width of [390, 1000, 1280]) {
-    const { page } = await openPage(browser, join(out, "report.html"), "", { viewport: { width, height: 800 } });
-    await reachAllCharts(page);
-    const map = page.locator('[data-chart="map"] svg');
-    const title = (await map.locator(".role-axis-title text").last().boundingBox())!;
-    expect(title.x).toBeGreaterThanOrEqual((await map.boundingBox())!.x);
-  }
-});
+it.skipIf(chromiumPath === undefined)(
+  "the map of a line shows the title of its y axis, and the routes between its nodes, at every width",
+  async () => {
+    const { folder, write, remove } = temporaryFolder();
+    onTestFinished(remove);
+    const out = join(folder, "out");
+    expect(await called("run", write("line.yaml", SCENARIO), "--workers", "1", "--out", out)).toMatchObject({
+      code: 0,
+    });
+    const browser = await launch();
+    onTestFinished(() => browser.close());
+    for (const width of [390, 1000, 1280]) {
+      const { page } = await openPage(browser, join(out, "report.html"), "", { viewport: { width, height: 800 } });
+      await reachAllCharts(page);
+      const map = page.locator('[data-chart="map"] svg');
+      const title = (await map.locator(".role-axis-title text").last().boundingBox())!;
+      expect(title.x).toBeGreaterThanOrEqual((await map.boundingBox())!.x);
+      const nodes = await map
+        .locator(".mark-symbol")
+        .first()
+        .locator("path")
+        .evaluateAll((all) => all.map((node) => ({ x: node.getCTM().e, width: node.getBBox().width })));
+      const [first, second] = nodes.sort((a, b) => a.x - b.x);
+      expect(nodes).toHaveLength(25);
+      expect(first.width).toBeLessThan(0.7 * (second.x - first.x));
+    }
+  },
+);

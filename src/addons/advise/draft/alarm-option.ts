@@ -14,7 +14,11 @@ export interface ParsedAlarm {
   readonly unit: string | undefined;
 }
 
+/** Any word can be a unit. These letters are none, and lie next to the digits on a keyboard or look like one: "9o". */
+const MISTYPED_DIGIT = /\d\s*(?:[oO]+|[iIpqruy])(?![\p{L}/])/u;
+
 export function parseAlarm(input: string): ParsedAlarm | undefined {
+  if (MISTYPED_DIGIT.test(input)) return undefined;
   const text = normalizeDecimalCommas(input);
   const change = /^±?\s*(.+?)\s+(?:in|within)\s+(.+)$/iu.exec(text.trim());
   if (change !== null) {

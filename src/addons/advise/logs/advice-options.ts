@@ -115,7 +115,9 @@ export function parseAdviceInput(input: AdviceInput): ParsedOptions {
   const timeS = timeUs === undefined ? TIME_S : timeUs / US_PER_S;
   if (timeS < TIME_MIN_S) throw new OptionError(`--time has to be ${TIME_MIN_S} s or more.`);
   for (const name of ["nodes", "mains"] as const) {
-    if ((input[name] ?? 1) < 1) throw new OptionError(`--${name} has to be 1 or more.`);
+    const number = input[name] ?? 1;
+    if (!Number.isInteger(number)) throw new OptionError(`--${name} has to be a whole number, written in digits.`);
+    if (number < 1) throw new OptionError(`--${name} has to be 1 or more.`);
   }
   return {
     deployment: {

@@ -56,9 +56,9 @@ export async function adviseInFolder(request: LogQuestion, options: FolderOption
     const advice = await recommendProtocol(question, runner, { onFirst: (first) => notify(previewText(first)) });
     const document = buildPageAdvice(advice);
     const save = async (withLog: boolean): Promise<void> => {
-      saveAdvice(folder, document);
+      saveAdvice(folder, { ...document, logNodes: advice.question.readings.series.flatMap(({ name }) => name ?? []) });
       const logsOf = withLog ? join(folder, SCENARIO_FILE) : undefined;
-      await writePageOrWarn(folder, (await buildStudyReport(folder, advice.study)).view, { logsOf }, notify);
+      await writePageOrWarn(folder, await buildStudyReport(folder, advice.study), { logsOf }, notify);
     };
     return { document, present: (answerOptions) => adviceAnswer(advice, folder, answerOptions), save };
   } finally {

@@ -34,6 +34,8 @@ html{scroll-padding-top:0}
 #log-file{position:absolute;clip-path:inset(50%);width:1px;height:1px}
 .log-place>*{min-width:0;max-width:100%}
 .log-examples{max-width:none;display:flex;flex-wrap:wrap;gap:.6rem;align-items:center;margin:1rem 0}
+.log-saves{max-width:none;display:flex;flex-wrap:wrap;gap:.4rem}
+.log-saves button{max-width:100%}
 .log-examples button,.log-go{font-size:1rem;color:var(--ink);border-color:var(--soft-ink);padding:.45rem 1rem;max-width:none}
 button.log-go{background:var(--c0);border-color:var(--c0);color:var(--background);font-weight:600;padding:.6rem 1.4rem}
 .log-go:disabled{opacity:.6;cursor:default}
@@ -85,7 +87,7 @@ browser: nothing leaves this machine.</p>
 </header>
 <main id="main">
 <section id="live" aria-label="Simulator">
-<label class="log-place"><strong>Drop a log of readings or the map of a mesh here</strong><span>such as a CSV file with times and readings, or what meshtastic --info prints</span><b>Choose a file</b><input type="file" id="log-file" multiple></label>
+<label class="log-place"><strong>Drop a log of readings, the map of a mesh or a scenario here</strong><span>such as a CSV file with times and readings, what meshtastic --info prints, or a YAML file with the files that it reads</span><b>Choose a file</b><input type="file" id="log-file" multiple></label>
 <p class="log-examples">No log at hand? ${buttons}</p>
 <p class="live-said" role="status"></p><div class="log-shown"></div><div class="live-place"></div>
 </section>

@@ -26,6 +26,18 @@ export function button(text: string, onClick: () => void, attributes: Attributes
   return element;
 }
 
+/** Creates a button that saves a text as a file. */
+export function saveButton(name: string, text: () => string, label = `Save ${name}`): HTMLButtonElement {
+  return button(label, () => {
+    const href = URL.createObjectURL(new Blob([text()]));
+    make("a", { href, download: name }).click();
+    setTimeout(() => URL.revokeObjectURL(href), SAVE_GRACE_MS);
+  });
+}
+
+/** The browser reads the file's address only after the user has chosen a folder. */
+const SAVE_GRACE_MS = 60_000;
+
 const addedStyles = new Set<string>();
 
 /** Adds a style sheet once. A constructed sheet is not subject to the page's content security policy. */

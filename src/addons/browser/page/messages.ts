@@ -17,17 +17,21 @@ export * from "./trace-chunk.ts";
 
 export type { LogTime };
 
+export const DEFAULT_SCENARIO_NAME = "scenario.yaml";
+
 /** What to simulate, like `resonance run FILE --set … --seed …`. */
 export interface RunSpec {
   /** Scenario text. */
   readonly scenario: string;
+  /** The name of its file, for messages and commands. Default: {@link DEFAULT_SCENARIO_NAME}. */
+  readonly name?: string;
   /** `--set` overrides: "radio.leaves.pollInterval=5s". */
   readonly set?: readonly string[];
   /** Number of trailing overrides that come from the what-if controls. Default: 0. */
   readonly moved?: number;
   /** Default: the scenario's. */
   readonly seed?: string;
-  /** The number of seeds of the sweep that it came from, which the what-if panel uses too. */
+  /** The number of seeds of the report that it came from. The what-if panel uses those of a sweep too. */
   readonly seeds?: number;
   /** Contents of the scenario's input files, by their names in it. */
   readonly files?: { readonly [path: string]: string };
@@ -48,6 +52,8 @@ export type EngineRequest = { readonly id: number } & (
   | { readonly kind: "open"; readonly asked: RunSpec }
   /** Lists the adjustable settings. */
   | { readonly kind: "settings"; readonly asked: RunSpec }
+  /** Writes the overrides into the scenario's text. */
+  | { readonly kind: "text"; readonly asked: RunSpec }
   /** Runs every protocol on one seed. */
   | { readonly kind: "run"; readonly asked: RunSpec }
   /** Runs one protocol on one seed, with animation data. */
@@ -99,6 +105,7 @@ export interface Engine {
 export type EngineResponse = { readonly id: number } & (
   | ({ readonly kind: "site" } & SiteLayout)
   | ({ readonly kind: "settings" } & AdjustableSettings)
+  | { readonly kind: "text"; readonly scenario: string }
   /** Fraction done. */
   | { readonly kind: "progress"; readonly done: number }
   | ({ readonly kind: "reel" } & TraceChunk)
@@ -203,8 +210,10 @@ export interface AdjustableSettings {
   readonly title: string;
   /** Most influential first. A setting's overrides precede those of settings that depend on it. */
   readonly settings: readonly AdjustableSetting[];
-  /** The sweep of the scenario, saved as `scenario.yaml`. Append each changed setting's arguments, and the number of seeds. */
+  /** The sweep of the scenario, saved under its name. Append each changed setting's arguments, and the number of seeds. */
   readonly command: string;
+  /** Overrides that keep the scenario's warm-up and routing where other faults or gateways would change them, or have them asked for. */
+  readonly inherited: readonly string[];
   /** Number of sensing nodes; `null` if files determine it. */
   readonly nodes: number | null;
   /** `null` if a log determines it. */
@@ -268,6 +277,8 @@ export interface ComparisonSummary {
   readonly table: Table;
   readonly footnote: string;
   readonly warnings: readonly string[];
+  /** The derived settings, each with its reason. */
+  readonly derived: readonly string[];
   /** A run for each protocol that missed an alarm. */
   readonly scenes: readonly { readonly label: string; readonly scene: Scene }[];
 }

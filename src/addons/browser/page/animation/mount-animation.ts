@@ -1,6 +1,8 @@
 /** Mounts an animation in a page. */
+
 import { addStyleSheet, make, setText } from "../dom.ts";
 import type { Engine, RunSpec, Scene, SiteNode } from "../messages.ts";
+import { renderProblems } from "../problem-list.ts";
 import type { OnFaultsChanged } from "./fault-menu.ts";
 import { AnimationPlayer } from "./player.ts";
 import { ANIMATION_STYLE } from "./style.ts";
@@ -14,7 +16,7 @@ export interface AnimationHandle {
    */
   readonly show: (spec: RunSpec) => void;
   /**
-   * Shows a scene and jumps to the first alarm that its first protocol missed. Give the what-if panel the scene's spec too, so that both
+   * Shows a scene and jumps to the first alarm that its first protocol missed. Give the what-if panel the scene's settings too, so that both
    * agree.
    */
   readonly watch: (scene: Scene) => void;
@@ -34,7 +36,7 @@ export function mountAnimation(
 ): AnimationHandle {
   addStyleSheet(ANIMATION_STYLE);
   container.classList.add("film");
-  const status = make("p", { role: "status" }, "Preparing the animation … ", make("progress"));
+  const status = make("div", { role: "status" }, "Preparing the animation … ", make("progress"));
   const differenceNote = make("p", { class: "film-note" });
   const stage = make("div");
   container.append(status, differenceNote, stage);
@@ -46,9 +48,9 @@ export function mountAnimation(
   const open = (next: RunSpec, scene?: Scene) => {
     stop();
     stop = engine.ask({ kind: "open", asked: next }, (answer) => {
-      if (answer.kind === "refused") setText(status, answer.problems.join(" "));
+      if (answer.kind === "refused") status.replaceChildren(renderProblems(answer.problems));
       if (answer.kind !== "site") return;
-      setText(status, "");
+      status.replaceChildren();
       setText(differenceNote, next.unlike ?? "");
       const focused = focusableControls(stage).indexOf(document.activeElement as HTMLElement);
       const first = next.protocols && { protocols: next.protocols };

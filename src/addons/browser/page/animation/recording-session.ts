@@ -20,6 +20,9 @@ export interface RecordingSession {
 /** Recent responses used for the estimate, since the first are slower. Our choice. */
 const RATE_WINDOW = 8;
 
+/** The share of the way that is simulated before the rest is estimated, since a network's start-up can be a hundred times slower. Our choice. */
+const MEASURED_SHARE_MIN = 0.1;
+
 export function startRecording(
   engine: Engine,
   spec: RunSpec,
@@ -49,7 +52,8 @@ export function startRecording(
     if (atUs <= recording.untilUs) return 0;
     const [fromMs, fromUs] = recent[0] ?? [0, 0];
     const [toMs, toUs] = recent.at(-1) ?? [0, 0];
-    return toUs > fromUs ? ((toMs - fromMs) / (toUs - fromUs)) * Math.max(0, atUs - toUs) : undefined;
+    const isKnown = toUs > fromUs && toUs >= MEASURED_SHARE_MIN * atUs;
+    return isKnown ? ((toMs - fromMs) / (toUs - fromUs)) * Math.max(0, atUs - toUs) : undefined;
   };
   const waitedMs = () => performance.now() - requestedMs;
   const simulatedUs = () => recent.at(-1)?.[1] ?? 0;

@@ -71,10 +71,11 @@ export class CaptionLine {
 /** Formats the wait for an instant: "Simulated up to 12:03 of 2:00:00; 14 s remaining." */
 export function formatWaitTime({ nodes }: SiteLayout, sessions: readonly RecordingSession[], atUs: number): string {
   const remainingMs = Math.max(...sessions.map((session) => session.msUntil(atUs) ?? Infinity));
-  if (remainingMs === Infinity) {
+  const untilUs = Math.min(atUs, ...sessions.map((session) => session.simulatedUs()));
+  if (untilUs === 0) {
     const waitedS = Math.floor(Math.max(...sessions.map((session) => session.waitedMs())) / 1000);
     return `Starting ${count(nodes.length)} nodes${waitedS > 0 ? `, ${count(waitedS)} s so far` : ""} …`;
   }
-  const untilUs = Math.min(atUs, ...sessions.map((session) => session.simulatedUs()));
-  return `Simulated up to ${formatClock(untilUs)} of ${formatClock(atUs)}; ${formatRoundedDuration(remainingMs * US_PER_MS)} remaining.`;
+  const remaining = remainingMs === Infinity ? " …" : `; ${formatRoundedDuration(remainingMs * US_PER_MS)} remaining.`;
+  return `Simulated up to ${formatClock(untilUs)} of ${formatClock(atUs)}${remaining}`;
 }

@@ -1,6 +1,6 @@
 /** One of the example files embedded in a page. */
 
-import { readEmbeddedPart } from "./embedded-parts.ts";
+import { readEmbeddedPart } from "../embedded-parts.ts";
 import type { FormValues } from "./log-form.ts";
 
 export interface PageExample {

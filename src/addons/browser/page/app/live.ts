@@ -1,13 +1,15 @@
 /** Entry point of the simulator in a report page, run once it is unpacked. */
+
 import type { PageScenario } from "../../../../../reports/page/embedded-simulator.ts";
 import { decodeRuns, RUNS_PART } from "../../embed/stored-runs.ts";
 import { offerStoredRuns } from "../ask/comparison-scheduler.ts";
+import { hasEmbeddedPart, readEmbeddedPart } from "../embedded-parts.ts";
 import { createEngine } from "../engine/client.ts";
 import type { RunSpec } from "../messages.ts";
-import { hasEmbeddedPart, readEmbeddedPart } from "./embedded-parts.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
 import type { PageGlobals, ReportPageApi } from "./page-api.ts";
 import { ScenarioStage } from "./scenario-stage.ts";
+import type { SplitView } from "./split-view.ts";
 
 const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
 let cachedScenario: Promise<RunSpec> | undefined;
@@ -35,19 +37,29 @@ async function readScenario(container: HTMLElement): Promise<RunSpec> {
   return { ...spec, files: { ...files, ...(await pendingFiles) } };
 }
 
+function pageSpec(container: HTMLElement): Promise<RunSpec> {
+  cachedScenario ??= readScenario(container);
+  return cachedScenario;
+}
+
+/** The scenario that is shown, or else the page's own. */
+async function currentView(container: HTMLElement): Promise<SplitView> {
+  if (stage.view !== undefined) return stage.view;
+  const spec = await pageSpec(container);
+  // Another button may have been pressed while the files were awaited.
+  return stage.view ?? stage.begin(container, spec);
+}
+
 const live: ReportPageApi = {
   run: stage.engine.run,
   previewLink: stage.previewLink,
   show: async (part, container) => {
-    cachedScenario ??= readScenario(container);
-    const spec = await cachedScenario;
-    (stage.view ?? stage.begin(container, spec)).show(part);
+    await stage.acceptLink();
+    (await currentView(container)).show(part);
   },
-  watch: async ({ seed, set, protocols }, container) => {
-    cachedScenario ??= readScenario(container);
-    const spec = await cachedScenario;
-    const asked = { ...spec, seed, set, ...(set.length > 0 && describeCell(set.join(", "))) };
-    (stage.view ?? stage.begin(container, spec)).watch({ asked, protocols });
+  watch: async ({ seed, set, protocols, cell }, container) => {
+    const asked = { ...(await pageSpec(container)), seed, set, ...(cell && describeCell(cell)) };
+    (await currentView(container)).watch({ asked, protocols });
   },
 };
 Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

@@ -1,6 +1,7 @@
 /** Entry point of the standalone simulator page, run once it is unpacked. */
+
+import { readEmbeddedPart } from "../embedded-parts.ts";
 import { createEngine } from "../engine/client.ts";
-import { readEmbeddedPart } from "./embedded-parts.ts";
 import type { PageGlobals, StandalonePageApi } from "./page-api.ts";
 import { ScenarioStage } from "./scenario-stage.ts";
 import { UploadHandler } from "./upload-handler.ts";
@@ -8,5 +9,12 @@ import { UploadHandler } from "./upload-handler.ts";
 const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")));
 const uploads = new UploadHandler(stage);
 
-const live: StandalonePageApi = { run: stage.engine.run, previewLink: stage.previewLink, openFiles: uploads.openFiles };
+const live: StandalonePageApi = {
+  run: stage.engine.run,
+  previewLink: (place) => {
+    uploads.close();
+    stage.previewLink(place);
+  },
+  openFiles: uploads.openFiles,
+};
 Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

@@ -1,6 +1,6 @@
 /** Holds the one scenario that a page shows: its own, an uploaded one, or one from a link. */
 
-import { previewSharedScenario } from "../ask/link-preview.ts";
+import { type LinkPreview, previewSharedScenario } from "../ask/link-preview.ts";
 import { isShareLink } from "../ask/share-link.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { RunSpec } from "../messages.ts";
@@ -10,7 +10,7 @@ export class ScenarioStage {
   readonly engine: PageEngine;
   /** `undefined` if no scenario is shown. */
   view: SplitView | undefined;
-  #closePreview = (): void => {};
+  #preview: LinkPreview | undefined;
   /** Generation counter, to abandon asynchronous work that has been superseded. */
   #generation = 0;
 
@@ -20,8 +20,9 @@ export class ScenarioStage {
 
   /** Replaces the current scenario. */
   begin(container: HTMLElement, spec: RunSpec): SplitView {
+    this.#preview?.end();
     this.end();
-    this.view = new SplitView(container, this.engine, spec);
+    this.view = new SplitView(container, this.engine, spec, clearShareLink);
     return this.view;
   }
 
@@ -36,15 +37,20 @@ export class ScenarioStage {
    */
   clear(): () => boolean {
     const generation = ++this.#generation;
-    this.#closePreview();
+    this.#preview?.end();
     this.end();
     return () => this.#generation === generation;
+  }
+
+  /** Simulates the scenario of a link that is being previewed, if there is a valid one. */
+  async acceptLink(): Promise<void> {
+    await this.#preview?.accept();
   }
 
   /** Previews the scenario in the page's URL. */
   readonly previewLink = (container: HTMLElement): void => {
     this.clear();
-    this.#closePreview = previewSharedScenario(container, this.engine, location.hash, (spec) => {
+    this.#preview = previewSharedScenario(container, this.engine, location.hash, (spec) => {
       const linked = this.begin(container, spec);
       if (document.querySelector("[data-live]") === null) linked.addOpenButtons();
       linked.show("watch");

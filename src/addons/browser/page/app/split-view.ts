@@ -25,6 +25,7 @@ interface Pane {
 export class SplitView {
   readonly #engine: Engine;
   readonly #container: HTMLElement;
+  readonly #onEdited: () => void;
   readonly #grid = make("div", { class: "live-parts" });
   readonly #panes: { readonly [part in PaneId]: Pane };
   /** The default scenario; a missed-alarm scene may temporarily replace it. */
@@ -43,11 +44,15 @@ export class SplitView {
   /** Gets the focus back on closing. */
   #opener: Element | null = null;
 
-  /** @param place is emptied */
-  constructor(place: HTMLElement, engine: Engine, spec: RunSpec) {
+  /**
+   * @param place is emptied
+   * @param onEdited called when an edited text replaces the scenario
+   */
+  constructor(place: HTMLElement, engine: Engine, spec: RunSpec, onEdited: () => void) {
     addStyleSheet(STYLE);
     this.#engine = engine;
     this.#container = place;
+    this.#onEdited = onEdited;
     this.defaultSpec = spec;
     this.#baseSpec = spec;
     this.#currentSpec = spec;
@@ -95,12 +100,14 @@ export class SplitView {
     this.#openWhatIf();
   }
 
-  /** Shows a missed alarm, with a what-if panel for that run. */
+  /** Shows a missed alarm, with a what-if panel for that run's settings. */
   watch(scene: Scene): void {
     this.#opener = document.activeElement;
     this.#closeWhatIf();
-    this.#baseSpec = scene.asked;
-    this.#currentSpec = scene.asked;
+    // The panel keeps the scenario's own seeds, which are those of the page's table.
+    const { seed: _, ...settings } = scene.asked;
+    this.#baseSpec = settings;
+    this.#currentSpec = settings;
     this.#showScene(scene);
     this.#openWhatIf();
   }
@@ -133,15 +140,25 @@ export class SplitView {
   }
 
   #openWhatIf(): WhatIfPanel {
-    this.#whatIf ??= mountWhatIfPanel(
-      this.#panes.ask.place,
-      this.#engine,
-      this.#baseSpec,
-      (spec) => this.#setSpec(spec),
-      (scene) => this.#showScene(scene),
-    );
+    this.#whatIf ??= mountWhatIfPanel(this.#panes.ask.place, this.#engine, this.#baseSpec, {
+      onSpec: (spec) => this.#setSpec(spec),
+      onScene: (scene) => this.#showScene(scene),
+      onEdited: (spec) => this.#restart(spec),
+    });
     this.#arrange();
     return this.#whatIf;
+  }
+
+  /** Starts both panes again from another scenario. */
+  #restart(spec: RunSpec): void {
+    const isAnimated = this.#animation !== undefined;
+    this.#animation?.();
+    this.#animation = undefined;
+    this.#closeWhatIf();
+    this.defaultSpec = { ...spec, unlike: "This simulation starts from the edited scenario." };
+    this.open(isAnimated ? "watch" : "ask");
+    this.#scrollTo("ask");
+    this.#onEdited();
   }
 
   #closeWhatIf(): void {

@@ -1,7 +1,7 @@
 /** Small bootstrap script of every page that embeds the simulator. The rest is unpacked on first use, so that the page loads quickly. */
 import type { PageScene } from "../../../../../reports/page/embedded-simulator.ts";
 import { button } from "../dom.ts";
-import { documentReady, readEmbeddedPart } from "./embedded-parts.ts";
+import { documentReady, readEmbeddedPart } from "../embedded-parts.ts";
 import type { PageGlobals } from "./page-api.ts";
 import type { PaneId } from "./split-view.ts";
 import { toUploadedFiles, type UploadedFile } from "./uploads.ts";

@@ -1,8 +1,9 @@
 /** Opens files given to the standalone page: a log, a mesh, or a scenario with its input files. */
 
 import { encodingWarnings } from "../../../../../models/data/table/invalid-bytes.ts";
-import { make } from "../dom.ts";
-import { fetchResponse } from "../engine/client.ts";
+import { ScenarioEditor, type SubmitScenario } from "../ask/scenario-editor.ts";
+import { make, saveButton } from "../dom.ts";
+import { fetchResponse, findProblems } from "../engine/client.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
 import type { AdviceFollowUp } from "./advice-session.ts";
 import { findExample } from "./example.ts";
@@ -20,9 +21,19 @@ export class UploadHandler {
   /** Set while a scenario waits for input files. */
   #prompt: MissingFilesPrompt | undefined;
   #closeView = (): void => {};
+  /** Holds the view of the open file. */
+  #place: HTMLElement | undefined;
 
   constructor(stage: ScenarioStage) {
     this.#stage = stage;
+  }
+
+  /** Removes the view of the open file. */
+  close(): void {
+    this.#prompt = undefined;
+    this.#closeView();
+    this.#closeView = () => {};
+    this.#place?.replaceChildren();
   }
 
   readonly openFiles = async (
@@ -32,10 +43,9 @@ export class UploadHandler {
   ): Promise<string> => {
     const scenario = files.find(({ name }) => SCENARIO_EXTENSION.test(name));
     if (scenario === undefined && (await this.#prompt?.offer(files))) return "";
-    this.#prompt = undefined;
     clearShareLink();
-    this.#closeView();
-    this.#closeView = () => {};
+    this.close();
+    this.#place = place;
     const isCurrent = this.#stage.clear();
     if (scenario === undefined) return await this.#openData(files, place, stagePlace, isCurrent);
     await this.#openScenario(scenario, files, place, stagePlace, isCurrent);
@@ -66,13 +76,11 @@ export class UploadHandler {
       const view = new MeshView(engine, texts, (spec) => this.#showMesh(stagePlace, spec));
       place.replaceChildren(view.element);
       view.show(mesh);
-      this.#closeView = () => {
-        view.end();
-        place.replaceChildren();
-      };
+      this.#closeView = () => view.end();
       return "";
     }
     this.#closeView = mountLogView(place, engine, log, example, this.#createFollowUp(stagePlace));
+    if (example !== undefined) place.querySelector("h2")!.after(renderSaveButtons([log]));
     return files.length === 1 ? "" : `One log at a time: using ${log.name}.`;
   }
 
@@ -100,7 +108,7 @@ export class UploadHandler {
     };
   }
 
-  /** Shows a scenario once all its input files are available. */
+  /** Shows a scenario, or else its text with its errors. */
   async #openScenario(
     { name, content }: UploadedFile,
     files: readonly UploadedFile[],
@@ -108,29 +116,64 @@ export class UploadHandler {
     stagePlace: HTMLElement,
     isCurrent: () => boolean,
   ): Promise<void> {
-    const waiting = make("div");
     const text = await decodeUpload({ content });
     const example = await findExample({ name, text });
+    const texts =
+      example && (await Promise.all(files.map(async (file) => ({ ...file, text: await decodeUpload(file) }))));
     if (!isCurrent()) return;
     const warnings = encodingWarnings(text, name).map((warning) => make("p", {}, warning.text));
-    place.replaceChildren(make("h2", {}, example?.title ?? name), ...warnings, waiting);
-    // The errors of an invalid scenario are reported when it is simulated.
-    const listed = await fetchResponse(this.#stage.engine, { kind: "files", scenario: text }, "files").catch(() => {});
-    const { scenario, names } = listed ?? { scenario: text, names: [] };
-    if (!isCurrent()) return;
-    let texts = {};
-    if (names.length > 0) {
-      const prompt = new MissingFilesPrompt(names, async (file, part) => {
-        return (await readUpload(this.#stage.engine, waiting, file, part)).text;
-      });
-      this.#prompt = prompt;
-      await prompt.offer(files.filter((file) => file.name !== name));
-      texts = await prompt.ask(waiting);
-      this.#prompt = undefined;
-    }
-    waiting.remove();
-    const splitView = this.#stage.begin(stagePlace, { scenario, files: texts });
-    splitView.addOpenButtons();
-    splitView.show("watch");
+    const waiting = make("div");
+    const editing = make("div");
+    const title = make("h2", {}, example?.title ?? name);
+    place.replaceChildren(title, texts ? renderSaveButtons(texts) : "", ...warnings, waiting, editing);
+    const offered = files.filter((file) => file.name !== name);
+    const submit: SubmitScenario = async (scenario) => {
+      const spec = { name, ...(await this.#withFiles(scenario, offered, waiting, isCurrent)) };
+      const problems = await findProblems(this.#stage.engine, spec);
+      if (!isCurrent()) return [];
+      if (problems.length > 0) {
+        editor.text = spec.scenario;
+        editing.replaceChildren(editor.element);
+        return problems;
+      }
+      editing.replaceChildren();
+      const splitView = this.#stage.begin(stagePlace, spec);
+      splitView.addOpenButtons();
+      splitView.show("watch");
+      return [];
+    };
+    const editor = new ScenarioEditor(name, submit);
+    editor.showProblems(await submit(text));
   }
+
+  /**
+   * Resolves once all input files of a scenario are available. An invalid scenario needs none.
+   * @param offered the files given so far, to which those that are asked for are added
+   */
+  async #withFiles(
+    text: string,
+    offered: UploadedFile[],
+    place: HTMLElement,
+    isCurrent: () => boolean,
+  ): Promise<RunSpec> {
+    const { engine } = this.#stage;
+    const listed = await fetchResponse(engine, { kind: "files", scenario: text }, "files").catch(() => {});
+    const { scenario, names } = listed ?? { scenario: text, names: [] };
+    if (names.length === 0 || !isCurrent()) return { scenario };
+    const prompt = new MissingFilesPrompt(names, async (file, part) => {
+      if (!offered.includes(file)) offered.push(file);
+      return (await readUpload(engine, place, file, part)).text;
+    });
+    this.#prompt = prompt;
+    await prompt.offer([...offered]);
+    const files = await prompt.ask(place);
+    this.#prompt = undefined;
+    place.replaceChildren();
+    return { scenario, files };
+  }
+}
+
+/** Offers the files of an example, which the user has not got. */
+function renderSaveButtons(files: readonly UploadedText[]): HTMLElement {
+  return make("p", { class: "log-saves" }, ...files.map(({ name, text }) => saveButton(name, () => text)));
 }

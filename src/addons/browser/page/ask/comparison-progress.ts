@@ -33,5 +33,5 @@ export function applyResponse(progress: ComparisonProgress, answer: EngineRespon
 
 /** Removes the file position or flag, which means nothing on a page. */
 function stripLocation(problem: string): string {
-  return problem.replace(/^(?:--\S+ (?:"[^"]*"|'[^']*'|\S+)|scenario\.yaml(?::\d+)*) /, "");
+  return problem.replace(/^(?:--\S+ (?:"[^"]*"|'[^']*'|\S+)|[^\n:]+:\d+:\d+) /, "");
 }

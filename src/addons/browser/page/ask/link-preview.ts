@@ -1,42 +1,54 @@
 /** Previews a scenario from a shared link, and simulates it only after confirmation. */
+
 import { addStyleSheet, make } from "../dom.ts";
 import type { Engine, RunSpec } from "../messages.ts";
+import { readPageFile } from "../page-files.ts";
+import { renderProblems } from "../problem-list.ts";
 import { formatChanges } from "./change-text.ts";
 import { checkLinkLimits, decodeShareLink } from "./share-link.ts";
 import { WHAT_IF_STYLE } from "./style.ts";
 import { baselineSpec, baselineState, listChanges, restoreState } from "./what-if-state.ts";
 
+export interface LinkPreview {
+  /** Removes the preview. */
+  readonly end: () => void;
+  /** Simulates the scenario once it is checked, as its button does. Resolves to whether it could. */
+  readonly accept: () => Promise<boolean>;
+}
+
 /**
  * Shows the scenario in `hash` (`location.hash`).
  * @param onAccept called if the user chooses to simulate it
- * @returns a function that removes the preview
  */
 export function previewSharedScenario(
   container: HTMLElement,
   engine: Engine,
   hash: string,
   onAccept: (spec: RunSpec) => void,
-): () => void {
+): LinkPreview {
   addStyleSheet(WHAT_IF_STYLE);
   container.classList.add("ask");
-  const status = make("p", { role: "status" }, "Loading the scenario from the link …");
+  const status = make("div", { role: "status" }, "Loading the scenario from the link …");
   container.append(status);
   let stop: (() => void) | undefined;
   let isEnded = false;
+  const acceptButton = make("button", { type: "button", disabled: "" }, "Simulate it");
+  const checked = Promise.withResolvers<void>();
   const end = () => {
+    if (isEnded) return;
     isEnded = true;
+    checked.resolve();
     stop?.();
     container.classList.remove("ask");
     container.style.minHeight = "";
     container.replaceChildren();
   };
-  void decodeShareLink(hash).then((spec) => {
+  void decodeShareLink(hash, readPageFile).then((spec) => {
     if (isEnded) return;
     if (spec === undefined) {
       status.textContent = "The link is damaged or too long. Ask for it again, or for the scenario as a file.";
-      return;
+      return checked.resolve();
     }
-    const acceptButton = make("button", { type: "button", disabled: "" }, "Simulate it");
     acceptButton.addEventListener("click", () => {
       end();
       onAccept(spec);
@@ -48,7 +60,8 @@ export function previewSharedScenario(
     const baseline = baselineSpec(spec);
     stop = engine.ask({ kind: "settings", asked: baseline }, (answer) => {
       if (answer.kind === "refused")
-        status.textContent = `The scenario in the link is invalid: ${answer.problems.join(" ")}`;
+        status.replaceChildren("The scenario in the link is invalid:", renderProblems(answer.problems));
+      checked.resolve();
       if (answer.kind !== "settings") return;
       title.textContent = answer.title;
       const changes = formatChanges(listChanges(restoreState(baselineState(baseline, answer), spec)));
@@ -61,7 +74,13 @@ export function previewSharedScenario(
       container.scrollIntoView({ block: "start" });
     });
   });
-  return end;
+  const accept = async (): Promise<boolean> => {
+    await checked.promise;
+    if (isEnded || acceptButton.disabled) return false;
+    acceptButton.click();
+    return true;
+  };
+  return { end, accept };
 }
 
 function renderScenarioText({ scenario, set = [], seed }: RunSpec): HTMLElement {

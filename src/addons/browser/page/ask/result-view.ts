@@ -1,7 +1,9 @@
 /** Shows the what-if changes, and the report's summary table for them. */
+import { formatCountOf } from "../../../../../models/base/number-format.ts";
 import { tableHtml } from "../../../../../reports/answer/html.ts";
 import { button, make, setText } from "../dom.ts";
 import type { Scene } from "../messages.ts";
+import { renderProblems } from "../problem-list.ts";
 import { formatChanges } from "./change-text.ts";
 import type { ComparisonProgress } from "./comparison-progress.ts";
 import type { WhatIfChange } from "./what-if-state.ts";
@@ -31,14 +33,14 @@ type Update = NonNullable<ComparisonProgress["update"]>;
  * @param unlike how the scenario differs from the advice or the sweep that it came from
  * @param onScene enables "Watch" buttons for missed alarms
  */
-export function createResultView(unlike?: string, onScene?: OnScene): ResultView {
+export function createResultView(unlike: string, onScene?: OnScene): ResultView {
   const headline = make("p", { class: "ask-headline" });
   const status = make("p", { class: "ask-soft ask-status" });
   const bar = make("progress", { max: "1", "aria-label": "Simulated so far" });
-  const errorLine = make("p", { class: "ask-trouble", role: "alert" });
+  const errorLine = make("div", { class: "ask-trouble", role: "alert" });
   // Screen readers announce it as a whole.
   const liveRegion = make("div", { role: "status", "aria-atomic": "true" }, headline, status);
-  const origin = make("p", { class: "ask-soft", ...(unlike === undefined && { hidden: "" }) }, unlike ?? "");
+  const origin = make("p", { class: "ask-soft", ...(unlike === "" && { hidden: "" }) }, unlike);
   const figures = make("div", { class: "ask-figures" });
   const intervals = make(
     "label",
@@ -47,9 +49,8 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
     "Show intervals and ratios",
     make("small", {}, "Ratios (×) are taken on each seed, so they can differ from those of the means."),
   );
-  const warningList = make("ul");
-  const warningTitle = make("summary");
-  const warnings = make("details", { hidden: "" }, warningTitle, warningList);
+  const warnings = createFoldedList();
+  const derived = createFoldedList();
   const panel = make(
     "section",
     { class: "ask-panel" },
@@ -59,7 +60,8 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
     bar,
     intervals,
     figures,
-    warnings,
+    warnings.element,
+    derived.element,
   );
   /** A table that would be cut off shows each row as a block. */
   const fitTable = (): void => {
@@ -71,6 +73,7 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
   intervals.addEventListener("change", fitTable);
   /** The result last rendered, to skip redrawing on mere progress. */
   let rendered: Update | undefined;
+  let shownProblems: readonly string[] | undefined;
   return {
     element: panel,
     follow: (setting) => {
@@ -79,13 +82,17 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
     show: (model) => {
       const { changes, progress, refused } = model;
       const { update } = progress;
-      setTextOrHide(errorLine, refused === undefined ? "" : formatRefusal(refused, update !== undefined));
+      errorLine.hidden = refused === undefined;
+      if (refused?.problems !== shownProblems)
+        errorLine.replaceChildren(...(refused ? renderRefusal(refused, update !== undefined) : []));
+      shownProblems = refused?.problems;
       setText(headline, changes.length > 0 ? formatChanges(changes) : "Baseline");
       setTextOrHide(status, formatStatus(model));
       bar.hidden = progress.isOver;
       bar.value = progress.done;
       // The figures of other settings keep their space, so that the page does not jump, but they are not shown.
-      for (const part of [figures, warnings]) part.style.visibility = update === undefined ? "hidden" : "";
+      for (const part of [figures, warnings.element, derived.element])
+        part.style.visibility = update === undefined ? "hidden" : "";
       if (update === undefined || update === rendered) return;
       rendered = update;
       const focused = figures.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
@@ -95,9 +102,8 @@ export function createResultView(unlike?: string, onScene?: OnScene): ResultView
         [...figures.querySelectorAll<HTMLElement>("[aria-label]")]
           .find((element) => element.ariaLabel === focused)
           ?.focus();
-      warnings.hidden = update.warnings.length === 0;
-      warningTitle.textContent = update.warnings.length === 1 ? "1 warning" : `${update.warnings.length} warnings`;
-      warningList.replaceChildren(...update.warnings.map((warning) => make("li", {}, warning)));
+      warnings.show(formatCountOf(update.warnings.length, "warning"), update.warnings);
+      derived.show("Derived settings", update.derived);
     },
   };
 }
@@ -110,9 +116,26 @@ function formatStatus({ progress: { update, isOver }, seeds }: ResultViewModel):
   return `${update.site}${preview} Simulating up to ${seeds} seeds …`;
 }
 
-function formatRefusal({ changes, problems }: NonNullable<ResultViewModel["refused"]>, hasResult: boolean): string {
+function renderRefusal(
+  { changes, problems }: NonNullable<ResultViewModel["refused"]>,
+  hasResult: boolean,
+): readonly Node[] {
   const subject = changes.length > 0 ? `${formatChanges(changes)}: this` : "This scenario";
-  return `${subject} cannot be simulated. ${problems.join(" ")}${hasResult ? " The previous result is shown below." : ""}`;
+  const text = `${subject} cannot be simulated.${hasResult ? " The previous result is shown below." : ""}`;
+  return [make("p", {}, text), renderProblems(problems)];
+}
+
+/** A folded list, which is hidden while it is empty. */
+function createFoldedList() {
+  const summary = make("summary");
+  const list = make("ul");
+  const element = make("details", { hidden: "" }, summary, list);
+  const show = (title: string, lines: readonly string[]): void => {
+    element.hidden = lines.length === 0;
+    summary.textContent = title;
+    list.replaceChildren(...lines.map((line) => make("li", {}, line)));
+  };
+  return { element, show };
 }
 
 function setTextOrHide(element: HTMLElement, text: string): void {

@@ -1,6 +1,6 @@
 /**
  * Encodes a scenario in the URL fragment, which is never sent to a server. Decoded content is validated as untrusted data. Input files are
- * not included: logs are long and may be private.
+ * only named, and must be the page's own: logs are long and may be private.
  */
 import { US_PER_DAY } from "../../../../../models/base/units.ts";
 import type { AdjustableSettings, RunSpec } from "../messages.ts";
@@ -19,17 +19,23 @@ export function isShareLink(hash: string): boolean {
   return hash.startsWith(HASH_PREFIX);
 }
 
-/** Returns the URL fragment for a scenario; `undefined` if it needs files or is too long. */
-export async function encodeShareLink({
-  scenario,
-  set = [],
-  moved,
-  seed,
-  seeds,
-  files = {},
-}: RunSpec): Promise<string | undefined> {
-  const text = new TextEncoder().encode(JSON.stringify({ scenario, set, moved, seed, seeds }));
-  if (Object.keys(files).length > 0 || text.length > MAX_TEXT_BYTES) return undefined;
+/** Returns the content of a file that the page carries. */
+export type ReadPageFile = (name: string) => Promise<string | undefined>;
+
+/** The names of a scenario's input files that the page does not carry. */
+export async function listForeignFiles({ files = {} }: RunSpec, read: ReadPageFile): Promise<readonly string[]> {
+  const names = Object.keys(files);
+  const own = await Promise.all(names.map(read));
+  return names.filter((name, i) => own[i] !== files[name]);
+}
+
+/** Returns the URL fragment for a scenario; `undefined` if it needs files that the page lacks, or is too long. */
+export async function encodeShareLink(spec: RunSpec, read: ReadPageFile): Promise<string | undefined> {
+  const { scenario, set = [], moved, seed, seeds, files = {} } = spec;
+  const text = new TextEncoder().encode(
+    JSON.stringify({ scenario, set, moved, seed, seeds, files: Object.keys(files) }),
+  );
+  if (text.length > MAX_TEXT_BYTES || (await listForeignFiles(spec, read)).length > 0) return undefined;
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(COMPRESSION));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
   const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
@@ -37,14 +43,17 @@ export async function encodeShareLink({
   return link.length > MAX_LINK_CHARS ? undefined : link;
 }
 
-/** Decodes a URL fragment; `undefined` if it is corrupt or too long. */
-export async function decodeShareLink(hash: string): Promise<RunSpec | undefined> {
+/** Decodes a URL fragment; `undefined` if it is corrupt or too long. A file that the page lacks is left out, which the engine then reports. */
+export async function decodeShareLink(hash: string, read: ReadPageFile): Promise<RunSpec | undefined> {
   if (!isShareLink(hash) || hash.length > MAX_LINK_CHARS) return undefined;
   try {
     const encoded = atob(hash.slice(HASH_PREFIX.length).replaceAll("-", "+").replaceAll("_", "/"));
     const bytes = Uint8Array.from(encoded, (letter) => letter.charCodeAt(0));
     const text = await readLimited(new Blob([bytes]).stream().pipeThrough(new DecompressionStream(COMPRESSION)));
-    return text === undefined ? undefined : validateRunSpec(JSON.parse(text));
+    if (text === undefined) return undefined;
+    const data = JSON.parse(text);
+    const spec = validateRunSpec(data);
+    return spec && { ...spec, ...(await readFiles(data.files, read)) };
   } catch {
     return undefined;
   }
@@ -65,6 +74,15 @@ async function readLimited(stream: ReadableStream<Uint8Array>): Promise<string |
     }
     text += decoder.decode(value, { stream: true });
   }
+}
+
+async function readFiles(names: unknown, read: ReadPageFile): Promise<Pick<RunSpec, "files">> {
+  const files: [string, string][] = [];
+  for (const name of new Set(Array.isArray(names) ? names.map(String) : [])) {
+    const text = await read(name);
+    if (text !== undefined) files.push([name, text]);
+  }
+  return files.length === 0 ? {} : { files: Object.fromEntries(files) };
 }
 
 function validateRunSpec(data: unknown): RunSpec | undefined {

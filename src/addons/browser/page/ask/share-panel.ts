@@ -1,7 +1,8 @@
 /** Panel for reproducing a result elsewhere: scenario text, shell command and link. */
-import { make } from "../dom.ts";
-import type { RunSpec } from "../messages.ts";
-import { encodeShareLink } from "./share-link.ts";
+import { make, saveButton } from "../dom.ts";
+import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
+import { readPageFile } from "../page-files.ts";
+import { encodeShareLink, listForeignFiles } from "./share-link.ts";
 import { toRunSpec, toShellCommand, type WhatIfState } from "./what-if-state.ts";
 
 export interface SharePanel {
@@ -10,12 +11,14 @@ export interface SharePanel {
   readonly show: (state: WhatIfState, digests?: { readonly [protocol: string]: string }) => void;
 }
 
-export function createSharePanel(): SharePanel {
+/** @param baseline the scenario without changes, which the command adds */
+export function createSharePanel(baseline: RunSpec): SharePanel {
+  const { name = DEFAULT_SCENARIO_NAME, scenario, files = {} } = baseline;
   let state: WhatIfState | undefined;
   /** Computed in advance: some browsers allow copying only during the click. */
   let link: string | undefined;
   const command = make("code");
-  const about = make("p");
+  const about = make("p", {}, formatInstructions(name, Object.keys(files)));
   const linkButton = copyButton("Copy a link", () => link!);
   const linkNote = make("p", { class: "ask-soft" });
   const digestList = make("pre", { tabindex: "0" });
@@ -28,15 +31,19 @@ export function createSharePanel(): SharePanel {
   const summary = make("summary", {}, "Reproduce in a terminal, or share");
   const commandButton = copyButton("Copy", () => command.textContent, command);
   const commandBox = make("div", { class: "command" }, make("pre", { tabindex: "0" }, command), commandButton);
-  const scenarioButton = copyButton("Copy the scenario", () => state?.asked.scenario ?? "");
-  const buttons = make("p", {}, scenarioButton, " ", linkButton);
+  const saveButtons = Object.entries({ [name]: scenario, ...files }).map(([file, text]) =>
+    saveButton(file, () => text),
+  );
+  const scenarioButton = copyButton("Copy the scenario", () => scenario);
+  const buttons = make("p", { class: "ask-buttons" }, ...saveButtons, scenarioButton, linkButton);
 
   const showLink = async (shown: WhatIfState) => {
-    const fragment = await encodeShareLink(toRunSpec(shown));
+    const fragment = await encodeShareLink(toRunSpec(shown), readPageFile);
+    const foreign = fragment === undefined ? await listForeignFiles(baseline, readPageFile) : [];
     if (state !== shown) return;
     link = fragment && location.href.replace(/#.*$/, "") + fragment;
     linkButton.hidden = link === undefined;
-    linkNote.textContent = formatLinkNote(shown.asked, link);
+    linkNote.textContent = formatLinkNote(foreign, link);
   };
   return {
     element: make("details", { class: "ask-along" }, summary, about, commandBox, digestDetails, buttons, linkNote),
@@ -48,20 +55,19 @@ export function createSharePanel(): SharePanel {
       if (next === state) return;
       state = next;
       command.textContent = toShellCommand(next);
-      about.textContent = formatInstructions(next.asked);
       void showLink(next);
     },
   };
 }
 
-function formatInstructions({ files = {} }: RunSpec): string {
-  const names = Object.keys(files);
-  const filesNote = names.length === 0 ? "" : `, with ${names.join(" and ")} beside it`;
-  return `Save the scenario as scenario.yaml${filesNote}. In a clone of resonance-sim, this prints the figures of the finished table:`;
+function formatInstructions(name: string, files: readonly string[]): string {
+  const filesNote = files.length === 0 ? "" : `, with ${files.join(" and ")} beside it`;
+  return `Save the scenario as ${name}${filesNote}. In a clone of resonance-sim, this prints the figures of the finished table:`;
 }
 
-function formatLinkNote({ files = {} }: RunSpec, link: string | undefined): string {
-  if (Object.keys(files).length > 0) return "A link cannot carry the log that this scenario reads.";
+/** @param foreign the input files that the page does not carry */
+function formatLinkNote(foreign: readonly string[], link: string | undefined): string {
+  if (foreign.length > 0) return `A link cannot carry ${foreign.join(" and ")}, which this scenario reads.`;
   if (link === undefined) return "The scenario is too long for a link.";
   if (location.protocol !== "file:") return "";
   const name = decodeURIComponent(location.pathname.split("/").at(-1)!);

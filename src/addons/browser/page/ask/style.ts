@@ -21,7 +21,10 @@ export const WHAT_IF_STYLE = `
 .ask-ends{display:flex;gap:.5rem;justify-content:space-between;color:var(--ask-soft);margin-top:.1rem}
 .ask-panel{margin:1rem 0;border:1px solid var(--ask-faint);border-radius:.75rem;background:var(--ask-ground);padding:1rem 1.2rem}
 .ask-headline{font-size:1.1rem;line-height:1.45;font-weight:600;margin:0 0 .5rem}
-.ask-trouble{margin:0 0 .8rem;padding-left:.8rem;border-left:.25rem solid currentColor}
+.ask-trouble{margin:0 0 .8rem}
+.ask-trouble>p{margin:0;font-weight:600}
+.ask-panel li{overflow-wrap:anywhere}
+.ask-buttons{display:flex;flex-wrap:wrap;gap:.4rem}
 .ask-soft{color:var(--ask-soft);margin:0;font-size:.92rem}
 .ask progress{width:100%;height:.5rem;accent-color:var(--ask-mark)}
 .ask-figures .scroll{margin-top:.8rem}

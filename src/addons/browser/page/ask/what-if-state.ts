@@ -1,4 +1,5 @@
 /** State of the what-if panel, and its conversion to scenario overrides. */
+import { formatCountOf } from "../../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../../models/base/shell-command.ts";
 import { WHAT_IF_SEEDS_MAX } from "../../../../../reports/page/embedded-simulator.ts";
 import type { AdjustableSetting, AdjustableSettings, FaultEntry, RunSpec, SiteNode } from "../messages.ts";
@@ -38,14 +39,14 @@ export function baselineSpec({ moved = 0, ...spec }: RunSpec): RunSpec {
  */
 export function restoreState(baseline: WhatIfState, { set = [], moved = 0 }: RunSpec): WhatIfState {
   const unmatched = new Set(moved === 0 ? [] : set.slice(-moved));
-  const { settings } = baseline.adjustable;
+  const { settings, inherited } = baseline.adjustable;
   const stepIndices = settings.map(({ steps, own }) => {
     const step = steps.findIndex((step) => step.set.length > 0 && step.set.every((change) => unmatched.has(change)));
     for (const change of steps[step]?.set ?? []) unmatched.delete(change);
     return step < 0 ? own : step;
   });
   const faults = [...unmatched].findLast((override) => override.startsWith(FAULTS_PREFIX));
-  const brought = [...unmatched].filter((override) => override !== faults);
+  const brought = [...unmatched].filter((override) => override !== faults && !inherited.includes(override));
   return {
     ...baseline,
     stepIndices,
@@ -122,7 +123,7 @@ export function listChanges(state: WhatIfState): readonly WhatIfChange[] {
 /** Returns the spec to simulate. */
 export function toRunSpec(state: WhatIfState): RunSpec {
   const steps = activeSteps(state).flatMap(({ setting, step }) => setting.steps[step].set);
-  const set = [...steps, ...positionOverrides(state), ...faultOverrides(state)];
+  const set = [...steps, ...siteOverrides(state)];
   if (set.length === 0) return state.asked;
   return { ...state.asked, set: [...(state.asked.set ?? []), ...set], moved: set.length };
 }
@@ -135,12 +136,18 @@ export function countSeeds({ seeds = 1 }: RunSpec): number {
   return seeds > 1 ? Math.min(seeds, WHAT_IF_SEEDS_MAX) : USUAL_SEEDS;
 }
 
+/** Why the baseline's figures may differ from those of the report or advice that it came from; "" if they do not. */
+export function describeOrigin(spec: RunSpec): string {
+  const { unlike = [], seeds = countSeeds(spec) } = spec;
+  const otherSeeds =
+    seeds === countSeeds(spec) ? [] : `The report has ${formatCountOf(seeds, "seed")}, so its figures differ.`;
+  return [unlike, otherSeeds].flat().join(" ");
+}
+
 /** Returns the shell command that prints the same figures. */
 export function toShellCommand(state: WhatIfState): string {
   const stepArgs = activeSteps(state).map(({ setting, step }) => setting.steps[step].typed);
-  const extraArgs = [...positionOverrides(state), ...faultOverrides(state)].map((override) =>
-    shellCommand(" --set", override),
-  );
+  const extraArgs = siteOverrides(state).map((override) => shellCommand(" --set", override));
   return [state.adjustable.command, ...stepArgs, ...extraArgs, ` --seeds ${countSeeds(state.asked)}`].join("");
 }
 
@@ -148,6 +155,12 @@ const PLACEMENT_PREFIX = "nodes.placement=";
 const FAULTS_PREFIX = "faults=";
 /** Centimetres are precise enough and keep the command short. */
 const CM_PER_M = 100;
+
+/** The changes made in the animation. They are compared with the baseline over the same measured time, and with the same routing. */
+function siteOverrides(state: WhatIfState): readonly string[] {
+  const changes = [...positionOverrides(state), ...faultOverrides(state)];
+  return changes.length === 0 ? [] : [...state.adjustable.inherited, ...changes];
+}
 
 /** Overrides for the dragged layout, shifted to start at (0, 0). */
 function positionOverrides({ placed, adjustable, brought = [] }: WhatIfState): readonly string[] {

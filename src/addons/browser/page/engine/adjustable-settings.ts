@@ -6,7 +6,7 @@ import { formatCommand } from "../../../../platform/node/command.ts";
 import { build } from "../../../../run/setup/build.ts";
 import { isWithin, overriddenPaths } from "../../../../scenario/network-overrides.ts";
 import type { Scenario } from "../../../../scenario/resolved.ts";
-import { overridesWithoutTuning } from "../../../../scenario/tune/tune-defaults.ts";
+import { offersRpl, overridesWithoutTuning } from "../../../../scenario/tune/tune-defaults.ts";
 import { isInference } from "../../../../study/candidates.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
 import {
@@ -49,9 +49,19 @@ export function listAdjustableSettings(spec: RunSpec): AdjustableSettings {
     title: settings.title,
     settings: isLarge ? settingsFromText(scenario) : settingsFromWorld(spec, opened),
     command: `npx ${formatCommand({ ...request, set: [...request.set, ...overridesWithoutTuning(scenario)] }, "sweep")}`,
+    inherited: inheritedOverrides(scenario),
     nodes,
     durationUs,
   };
+}
+
+function inheritedOverrides({ readable, written, settings, derived }: Scenario): readonly string[] {
+  const kinds = Object.values(settings.protocols).map(({ kind }) => kind);
+  const isRoutingOpen = !written.resolved && written.routing === undefined && offersRpl(readable, kinds);
+  return [
+    ...derived.flatMap(({ path, value }) => (path === "warmup" ? `warmup=${value}` : [])),
+    ...(isRoutingOpen ? [`routing=${settings.routing}`] : []),
+  ];
 }
 
 /** Drops a setting that would not reach all protocols and nodes, since some have their own value. */

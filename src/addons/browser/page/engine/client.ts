@@ -52,3 +52,13 @@ export function fetchResponse<Kind extends EngineResponse["kind"]>(
     });
   });
 }
+
+/** The errors and the open questions of a scenario. */
+export function findProblems(engine: Engine, asked: RunSpec): Promise<readonly string[]> {
+  return new Promise((resolve) => {
+    engine.ask({ kind: "open", asked }, (response) => {
+      if (response.kind === "refused") resolve(response.problems);
+      if (response.kind === "done") resolve([]);
+    });
+  });
+}

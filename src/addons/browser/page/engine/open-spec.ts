@@ -1,6 +1,8 @@
 /** Validates a page's run spec with the command line's scenario reader. */
+
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
+import { parse } from "yaml";
 import type { Request as FileRequest } from "../../../../platform/node/command.ts";
 import {
   type OpenedScenario,
@@ -11,14 +13,15 @@ import {
 } from "../../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../../run/setup/setup-error.ts";
 import { parseScenario } from "../../../../scenario/load.ts";
+import { readOverrides } from "../../../../scenario/overrides.ts";
+import type { ScenarioProblem } from "../../../../scenario/problem.ts";
+import { applyOverrides } from "../../../../scenario/variants.ts";
+import { rewriteYaml } from "../../embed/rewrite-yaml.ts";
 import { Refusal } from "../../platform/refusal.ts";
-import type { RunSpec } from "../messages.ts";
+import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
 
 /** Limited by browser memory (a few gigabytes) and waiting time (seconds). Our choice. */
 const MAX_NODES = 20_000;
-
-/** File name used in messages. */
-const SCENARIO_NAME = "scenario.yaml";
 
 export interface OpenedSpec {
   readonly opened: OpenedScenario;
@@ -34,7 +37,7 @@ export function openRunSpec(spec: RunSpec): OpenedSpec {
   const { file, set, seed } = request;
   const loaded = parseScenario(spec.scenario, { file, set, ...(seed !== undefined && { seed }) });
   const opened = openLoaded(loaded, request, createFileReader(spec.files));
-  if (!opened.ok) throw new Refusal(problemLines(opened.problems));
+  if (!opened.ok) throw refuseProblems(opened.problems);
   return { opened, request };
 }
 
@@ -48,8 +51,8 @@ export function openToSimulate(spec: RunSpec): OpenedSpec {
   ]);
 }
 
-export function toScenarioRequest({ set = [], seed }: RunSpec): FileRequest {
-  return { file: SCENARIO_NAME, set, seed };
+export function toScenarioRequest({ name = DEFAULT_SCENARIO_NAME, set = [], seed }: RunSpec): FileRequest {
+  return { file: name, set, seed };
 }
 
 /** Returns a reader restricted to these files. */
@@ -65,5 +68,19 @@ export function createFileReader(files: RunSpec["files"] = {}): ReadFile {
 /** Converts a `SetupError` to a `Refusal`; returns other errors unchanged. */
 export function setupErrorToRefusal(error: unknown, { opened, request }: OpenedSpec): unknown {
   if (!(error instanceof SetupError)) return error;
-  return new Refusal(problemLines([setupProblem(request, opened.scenario, error)]));
+  return refuseProblems([setupProblem(request, opened.scenario, error)]);
+}
+
+/** Words problems as the command line does, but a suggestion such as "Did you mean count?" comes before the long list of keys, and before other problems. */
+export function refuseProblems(problems: readonly ScenarioProblem[]): Refusal {
+  const isSuggestion = ({ remedy }: ScenarioProblem): boolean => remedy.endsWith("?");
+  const suggestions = problems
+    .filter(isSuggestion)
+    .map((problem) => ({ ...problem, cause: problem.remedy, hint: problem.cause }));
+  return new Refusal(problemLines([...suggestions, ...problems.filter((problem) => !isSuggestion(problem))]));
+}
+
+/** The scenario's text with its overrides written into it. */
+export function textWithOverrides({ scenario, set = [], seed }: RunSpec): string {
+  return rewriteYaml(scenario, applyOverrides(parse(scenario), readOverrides(set, seed).overrides).root);
 }

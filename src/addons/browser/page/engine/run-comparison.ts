@@ -11,6 +11,7 @@ import { bareComparison } from "../../../../features/answer/answer.ts";
 import { withAllDiagnostics } from "../../../../features/answer/answer-diagnostics.ts";
 import { layOutSummary } from "../../../../features/answer/summary.ts";
 import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/study-plan.ts";
+import { derivedLines } from "../../../../run/derived-values.ts";
 import { buildWorld } from "../../../../run/setup/world.ts";
 import { splitByNetwork } from "../../../../scenario/network-overrides.ts";
 import { compareStudy } from "../../../../study/comparison.ts";
@@ -119,12 +120,13 @@ function buildWorldOrRefuse({ opened, request }: StudyPlan): WorldSpec {
 
 /**
  * Simulates the start of the first run. Skipped if the run is short or cannot be shortened, has faults (which the start may miss), or has a
- * warm-up (which is not measured).
+ * written warm-up (which is not measured). A derived one shrinks with the run.
  */
 async function runPreview(sides: readonly Side[], signal: AbortSignal): Promise<ComparisonSummary | undefined> {
   const { durationUs, warmupUs, nodes, faults } = buildWorldOrRefuse(sides[0].plan);
   const samples = sumBy(nodes, ({ sensor }) => sensor?.count ?? 0);
-  if (faults !== undefined || warmupUs !== undefined || samples < 2 * PREVIEW_SAMPLES) return undefined;
+  const hasFixedWarmup = sides[0].plan.opened.scenario.written.warmup !== undefined && warmupUs !== undefined;
+  if (faults !== undefined || hasFixedWarmup || samples < 2 * PREVIEW_SAMPLES) return undefined;
   if (sides.some(({ plan }) => plan.opened.scenario.settings.faults?.length)) return undefined;
   const previewS = Math.ceil((durationUs / US_PER_S) * (PREVIEW_SAMPLES / samples));
   const shorter = sides.map(({ spec, cache }) =>
@@ -166,6 +168,7 @@ function summarise([own, baseline]: readonly Side[], seeds: number): ComparisonS
     table: tables[0],
     footnote: [footnote, ...new Set(caveats)].join(" "),
     warnings: answer.warnings,
+    derived: derivedLines(study.derived),
     scenes: inTableOrder.flatMap((summary) => {
       const scene = summary.missed?.missed
         ? missedAlarmScene(summary, best, { asked: own.spec, seeds: study.seeds })

@@ -1,7 +1,6 @@
 /** Handles a page's simulation requests as generators, so that the worker can cancel between steps. */
 
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
-import { problemLines } from "../../../../platform/node/scenario-file.ts";
 import { simulateJobStepwise } from "../../../../platform/node/simulate-job.ts";
 import { runProtocol } from "../../../../run/protocol-run.ts";
 import { runBuilt } from "../../../../run/run.ts";
@@ -11,7 +10,13 @@ import { withComparison } from "../../../../study/versus/versus.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { EngineRequest, EngineResponse, TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
 import { listAdjustableSettings } from "./adjustable-settings.ts";
-import { createFileReader, openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
+import {
+  createFileReader,
+  openToSimulate,
+  refuseProblems,
+  setupErrorToRefusal,
+  textWithOverrides,
+} from "./open-spec.ts";
 import { sampleTracks } from "./sample-tracks.ts";
 import { buildSiteLayout } from "./site-layout.ts";
 import { TraceRecorder } from "./trace-recorder.ts";
@@ -44,6 +49,10 @@ function* dispatch(task: SimulationRequest, onProgress: OnProgress): Generator<R
   }
   if (task.kind === "settings") {
     yield { kind: "settings", ...listAdjustableSettings(task.asked) };
+    return;
+  }
+  if (task.kind === "text") {
+    yield { kind: "text", scenario: textWithOverrides(task.asked) };
     return;
   }
   const spec = openToSimulate(task.asked);
@@ -101,12 +110,13 @@ function* streamTrace(built: BuiltScenario, name: string, onProgress: OnProgress
       chunk = recorder.takeChunk(world);
     },
   });
-  for (let step = steps.next(); !step.done; step = steps.next()) yield { kind: "reel", ...chunk! };
+  // The steps after the run's end belong to its controls without faults, which have no chunks.
+  while (chunk?.untilUs !== built.world.durationUs && !steps.next().done) yield { kind: "reel", ...chunk! };
 }
 
 /** Converts an error into messages for the page. */
 export function toProblemMessages(error: unknown): readonly string[] {
   if (error instanceof Refusal) return error.problems;
-  if (error instanceof ScenarioError) return problemLines(error.problems);
+  if (error instanceof ScenarioError) return refuseProblems(error.problems).problems;
   return [`A bug in the simulator: ${error instanceof Error ? error.message : error}`];
 }

@@ -1,5 +1,6 @@
 /** Handles requests about uploaded logs and meshes: the page's `resonance inspect` and `resonance advise`. */
 
+import { parse } from "yaml";
 import { count, duration } from "../../../../../models/base/number-format.ts";
 import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { toLogText } from "../../../../../models/data/table/sample.ts";
@@ -26,6 +27,7 @@ import {
 } from "../../../advise/page-api.ts";
 import { type LogSummary, OpenQuestionsError, type TextLogInspection } from "../../../importers/api.ts";
 import { pageScenario } from "../../embed/page-scenario.ts";
+import { rewriteYaml } from "../../embed/rewrite-yaml.ts";
 import { setFiles } from "../../platform/node/fs.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type {
@@ -77,7 +79,7 @@ export async function handleUploadRequest(
 function listScenarioFiles(text: string) {
   const request = { file: "scenario.yaml", set: [], seed: undefined };
   const { scenario, missing: names } = pageScenario(text, request, () => undefined) ?? { scenario: text, missing: [] };
-  return { scenario: names.length === 0 ? text : scenario, names };
+  return { scenario: names.length === 0 ? text : rewriteYaml(text, parse(scenario)), names };
 }
 
 function inspect({ name, text, hints }: UploadedLog): LogDescription {

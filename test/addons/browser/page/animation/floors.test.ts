@@ -10,7 +10,7 @@ const SITE = `
 title: A building
 duration: 5 min
 nodes: { placement: { kind: file, path: places.csv } }
-radio: ieee802154
+radio: { kind: ieee802154, listening: lpl }
 traffic: { kind: periodic, every: 30 s, size: 10 B }
 protocols: [send-all]
 `;

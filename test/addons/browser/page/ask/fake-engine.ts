@@ -29,6 +29,7 @@ export function fakeUpdate(asked: RunSpec, worlds: number): ComparisonUpdate {
     },
     footnote: "",
     warnings: [],
+    derived: [],
     scenes: [{ label: "CoAP", scene: { asked, protocols: ["CoAP"] } }],
     digests: Object.fromEntries(PROTOCOLS.map((name) => [name, "0123456789abcdef".repeat(4)])),
     baselineRuns: new Map(),

@@ -3,11 +3,14 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   checkLinkLimits,
-  decodeShareLink,
-  encodeShareLink,
+  decodeShareLink as decode,
+  encodeShareLink as encode,
   isShareLink,
 } from "../../../../../src/addons/browser/page/ask/share-link.ts";
 
+const readPageFile = async (name: string) => (name === "example.csv" ? "the page's own" : undefined);
+const encodeShareLink = (spec) => encode(spec, readPageFile);
+const decodeShareLink = (hash: string) => decode(hash, readPageFile);
 const packed = (text: string) => `#ask=${deflateRawSync(text).toString("base64url")}`;
 
 describe("share links", () => {
@@ -28,6 +31,14 @@ describe("share links", () => {
     const spec = { scenario: "title: x", set: ["nodes.count=7"], moved: 1, seed: "2" };
     expect(await decodeShareLink(packed(JSON.stringify(spec)))).toEqual(spec);
     expect(await decodeShareLink((await encodeShareLink({ ...spec, seeds: 4 }))!)).toEqual({ ...spec, seeds: 4 });
+  });
+
+  test("name the page's own files, but not another file of the same name", async () => {
+    const spec = { scenario: "title: x", set: [], files: { "example.csv": "the page's own" } };
+    const link = (await encodeShareLink(spec))!;
+    expect(await decodeShareLink(link)).toEqual(spec);
+    expect(await decode(link, async () => undefined)).toEqual({ scenario: "title: x", set: [] });
+    expect(await encodeShareLink({ ...spec, files: { "example.csv": "private" } })).toBeUndefined();
   });
 
   test("are not created for logs or oversized scenarios", async () => {

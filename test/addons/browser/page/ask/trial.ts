@@ -10,7 +10,7 @@ const { asked, settings, worldMs } = JSON.parse(document.getElementById("scenari
 const place = document.getElementById("ask")!;
 const engine = fakeEngine(settings, worldMs);
 const scenes: Scene[] = [];
-const mount = (one: RunSpec) => mountWhatIfPanel(place, engine, one, undefined, (scene) => scenes.push(scene));
+const mount = (one: RunSpec) => mountWhatIfPanel(place, engine, one, { onScene: (scene) => scenes.push(scene) });
 Object.assign(globalThis, { engine, scenes });
 if (isShareLink(location.hash)) previewSharedScenario(place, engine, location.hash, mount);
 else mount(asked);

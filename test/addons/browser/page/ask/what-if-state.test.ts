@@ -38,6 +38,7 @@ const panel: AdjustableSettings = {
   title: "x",
   settings: [relays, polls],
   command: "npx resonance sweep x",
+  inherited: [],
   nodes: 5,
   durationUs: 1,
 };

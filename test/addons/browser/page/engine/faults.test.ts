@@ -4,7 +4,7 @@ import { handleSimulationRequest } from "../../../../../src/addons/browser/page/
 import { askedOfShipped } from "./engine-page.ts";
 
 function faultsOf(...faults) {
-  const set = faults.length > 0 ? [`faults=${JSON.stringify(faults)}`] : [];
+  const set = faults.length > 0 ? ["routing=known", `faults=${JSON.stringify(faults)}`] : [];
   return [...handleSimulationRequest({ id: 1, kind: "open", asked: askedOfShipped("factory-hall", set) })][0].faults;
 }
 

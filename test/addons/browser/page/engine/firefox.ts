@@ -1,10 +1,23 @@
-/** The engine in Firefox, which is driven by WebDriver BiDi (https://www.w3.org/TR/webdriver-bidi/): Playwright needs a Firefox of its own. */
+/** Firefox, which is driven by WebDriver BiDi (https://www.w3.org/TR/webdriver-bidi/): Playwright needs a Firefox of its own. */
+
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { setTimeout } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
+import { temporaryFolder } from "../../../../cli/temporary.ts";
+import type { Tab } from "../../../../reports/page/browser.ts";
 import { type EngineInBrowser, enginePage } from "./engine-page.ts";
 
 const PLACES = ["/usr/bin/firefox-esr", "/usr/bin/firefox"];
@@ -12,7 +25,7 @@ const PLACES = ["/usr/bin/firefox-esr", "/usr/bin/firefox"];
 /** Where Firefox is; `undefined` where it is not installed. */
 export const firefoxPath: string | undefined = PLACES.find((path) => existsSync(path));
 
-/** Disables background network traffic, including connectivity checks. */
+/** Disables background network traffic, including connectivity checks, and saves downloads without opening them. */
 const PREFERENCES = `user_pref("network.captive-portal-service.enabled", false);
 user_pref("network.connectivity-service.enabled", false);
 user_pref("app.normandy.enabled", false);
@@ -22,27 +35,47 @@ user_pref("browser.safebrowsing.malware.enabled", false);
 user_pref("browser.safebrowsing.phishing.enabled", false);
 user_pref("browser.aboutwelcome.enabled", false);
 user_pref("extensions.update.enabled", false);
+user_pref("browser.download.folderList", 2);
+user_pref("browser.download.viewableInternally.enabledTypes", "");
 `;
 
-export async function engineInFirefox(): Promise<Pick<EngineInBrowser, "run" | "close">> {
+/** Starts Firefox with one tab. */
+export async function openFirefox(): Promise<Tab> {
   const folder = mkdtempSync(join(tmpdir(), "resonance-firefox-"));
-  const file = join(folder, "engine.html");
-  writeFileSync(file, await enginePage());
-  writeFileSync(join(folder, "user.js"), PREFERENCES);
+  const downloads = join(folder, "downloads");
+  mkdirSync(downloads);
+  writeFileSync(
+    join(folder, "user.js"),
+    `${PREFERENCES}user_pref("browser.download.dir", ${JSON.stringify(downloads)});\n`,
+  );
   const words = ["--headless", "--no-remote", "--profile", folder, "--remote-debugging-port", "0", "about:blank"];
   const child = spawn(firefoxPath!, words, { stdio: ["ignore", "ignore", "pipe"] });
   const driver = await Driver.connect(`${await addressOf(child)}/session`);
   await driver.call("session.new", { capabilities: {} });
   const { contexts } = await driver.call<{ contexts: { context: string }[] }>("browsingContext.getTree", {});
   const { context } = contexts[0]!;
-  await driver.call("browsingContext.navigate", { context, url: pathToFileURL(file).href, wait: "complete" });
+  const evaluate: Tab["evaluate"] = async (code) => {
+    const expression = `Promise.resolve(${code}).then((value) => JSON.stringify(value ?? null))`;
+    const wanted = { expression, target: { context }, awaitPromise: true, userActivation: true };
+    const { result, exceptionDetails } = await driver.call<Evaluated>("script.evaluate", wanted);
+    if (exceptionDetails !== undefined) throw new Error(exceptionDetails.text);
+    return JSON.parse(result!.value);
+  };
   return {
-    run: async (asked) => {
-      const expression = `(({ scenario, ...more }) => engine.run(scenario, more).then(JSON.stringify))(${JSON.stringify(asked)})`;
-      const wanted = { expression, target: { context }, awaitPromise: true };
-      const { result, exceptionDetails } = await driver.call<Evaluated>("script.evaluate", wanted);
-      if (exceptionDetails !== undefined) throw new Error(exceptionDetails.text);
-      return JSON.parse(result!.value);
+    evaluate,
+    open: async (url) => {
+      for (const next of ["about:blank", url])
+        await driver.call("browsingContext.navigate", { context, url: next, wait: "complete" });
+    },
+    download: async (code) => {
+      await evaluate(code);
+      // The file is empty until its part file is complete.
+      const isComplete = (name: string) => !name.endsWith(".part") && statSync(join(downloads, name)).size > 0;
+      while (readdirSync(downloads).length !== 1 || !readdirSync(downloads).every(isComplete)) await setTimeout(50);
+      const [name] = readdirSync(downloads);
+      const content = readFileSync(join(downloads, name));
+      rmSync(join(downloads, name));
+      return { name, content };
     },
     close: async () => {
       const ended = new Promise((resolve) => child.once("exit", resolve));
@@ -50,6 +83,16 @@ export async function engineInFirefox(): Promise<Pick<EngineInBrowser, "run" | "
       await ended;
       rmSync(folder, { recursive: true, force: true });
     },
+  };
+}
+
+export async function engineInFirefox(): Promise<Pick<EngineInBrowser, "run" | "close">> {
+  const { write, remove } = temporaryFolder();
+  const tab = await openFirefox();
+  await tab.open(pathToFileURL(write("engine.html", await enginePage())).href);
+  return {
+    run: (asked) => tab.evaluate(`(({ scenario, ...more }) => engine.run(scenario, more))(${JSON.stringify(asked)})`),
+    close: () => tab.close().finally(remove),
   };
 }
 

@@ -42,8 +42,15 @@ test("short runs have no preliminary result", async () => {
   expect((await answersIn(["duration=10min"], 1)).find(({ kind }) => kind === "judged")).toMatchObject({ worlds: 1 });
 });
 
+test("a written warm-up leaves no preliminary result, because that could fall within it", async () => {
+  expect((await answersIn(["warmup=1h"], 1)).find(({ kind }) => kind === "judged")).toMatchObject({ worlds: 1 });
+});
+
 test("a scenario with faults has no preliminary result, because its first part may lack them", async () => {
-  const answers = await answersIn(['faults=[{"kind":"down","who":"all","at":"2 h","for":"10 min"}]'], 1);
+  const answers = await answersIn(
+    ["routing=known", 'faults=[{"kind":"down","who":"all","at":"2 h","for":"10 min"}]'],
+    1,
+  );
   expect(answers.find(({ kind }) => kind === "judged")).toMatchObject({ worlds: 1 });
 });
 

@@ -7,7 +7,7 @@ const TEXT = `title: topology with a radio
 duration: 10 min
 nodes: { count: 11 }
 topology: { kind: ring }
-radio: { kind: ieee802154 }
+radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 2 min }
 protocols: { send-all: }`;
 

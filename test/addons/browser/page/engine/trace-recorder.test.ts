@@ -80,9 +80,9 @@ protocols: { mqtt: {} }`;
   });
 
   it("gives the start of the first alarm, independently of the protocol", () => {
-    const { firstAlarmUs, samplePeriodUs } = siteOf("factory-hall", ["duration=5 min"]);
+    const { firstAlarmUs, samplePeriodUs } = siteOf("factory-hall", ["duration=5 min", "warmup=0 s"]);
     expect(samplePeriodUs).toBe(10e6);
-    const { events } = recordTrace("factory-hall", "deadband", ["duration=5 min"]);
+    const { events } = recordTrace("factory-hall", "deadband", ["duration=5 min", "warmup=0 s"]);
     expect(firstAlarmUs).toBe(
       Math.min(...events.filter(({ what }) => what === "alarm begins").map(({ atUs }) => atUs)),
     );
@@ -159,7 +159,14 @@ describe("the trace for the animation", () => {
 
   it("has the same alarm counts as the run's metrics", () => {
     const protocols = '{"mqtt-sn": {"qos": -1, "delta": "6 Hz"}, "resonance": {"threshold": 0.1, "route": "tree"}}';
-    const set = ["duration=20 min", "channel.loss=60%", "radio.retries=0", "nodes.count=20", `protocols=${protocols}`];
+    const set = [
+      "duration=20 min",
+      "warmup=0 s",
+      "channel.loss=60%",
+      "radio.retries=0",
+      "nodes.count=20",
+      `protocols=${protocols}`,
+    ];
     const results = runShipped("factory-hall", set).protocols;
     const missed = Object.entries(results).map(([protocol, { metrics }]) => {
       const { count, reels, answers } = recordTrace("factory-hall", protocol, set);

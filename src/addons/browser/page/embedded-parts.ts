@@ -1,5 +1,5 @@
 /** Reads the gzipped parts embedded in a page. */
-import { decodeBase85 } from "../../embed/base85.ts";
+import { decodeBase85 } from "../embed/base85.ts";
 
 /** Links and early clicks may be handled before the document is fully parsed. */
 export const documentReady = new Promise<void>((resolve) => {

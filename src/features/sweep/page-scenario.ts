@@ -1,0 +1,124 @@
+/** The scenario and the stored runs that a sweep's page simulates from. */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { WHAT_IF_SEEDS_MAX } from "../../../reports/page/embedded-simulator.ts";
+import type { ReportScenario } from "../../addons/addon.ts";
+import { formerAlarmRule } from "../../platform/node/former-alarms.ts";
+import { readInputFile } from "../../platform/node/scenario-file.ts";
+import { locateCopy } from "../../platform/node/sweep-copies.ts";
+import type { CopyList } from "../../platform/node/sweep-inputs.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
+import { VECTORS_FILE } from "../../run/store/result-folder.ts";
+import { parseModelReference } from "../../run/store/stored-vectors.ts";
+import { VERSION } from "../../run/version.ts";
+import type { FreeSettings } from "../../scenario/description.ts";
+import type { FileReference } from "../../scenario/file-references.ts";
+import { ScenarioLoader } from "../../scenario/load.ts";
+import { sectionOf } from "../../scenario/shape.ts";
+import { SCENARIO_FILE } from "../../study/store/study-files.ts";
+import type { Arm, Study } from "../../study/study.ts";
+import { parametersOf } from "../../study/study.ts";
+import { pickAnimatedProtocols } from "../../views/charts/animated-protocols.ts";
+import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import type { StudyView } from "../../views/study/view.ts";
+import { chosenRunOverrides, findMissedAlarmScene } from "../answer/index.ts";
+import { loadCopies, loadCurrentRuns, loadStoredSettings } from "../stored-sweep/index.ts";
+
+/** Larger logs are not embedded, to keep the page fast. Our choice, as for the copies in a run's folder. */
+const LOG_BYTES_MAX = 5_000_000;
+
+export interface EmbeddedLogs {
+  /** The scenario file whose logs are embedded in the page, if any. */
+  readonly logsOf?: string | undefined;
+  /** The folder's copies of the logs, to embed them instead. */
+  readonly copies?: CopyList | undefined;
+}
+
+/** Builds the page's scenario, with the first seed and the headline's settings; `undefined` if the folder has none. */
+export async function studyPageScenario(
+  folder: string,
+  { study, sites, animation }: StudyView,
+  { logsOf, copies }: EmbeddedLogs,
+): Promise<ReportScenario | undefined> {
+  const file = logsOf ?? join(folder, SCENARIO_FILE);
+  const chosen = sites[0]?.best ?? [];
+  const set = [...(study.set ?? []), ...(animation?.set ?? chosenRunOverrides(chosen))];
+  const text = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8"));
+  if (text === undefined) return undefined;
+  const arms = animation?.arms ?? chosen.map(({ arm }) => arm);
+  const best = sites.flatMap((site) => site.best);
+  const isOneOfSeveral = study.arms.some((arm) => Object.keys(parametersOf(arm)).length > 0);
+  const cell = (animation ? [animation.factors, animation.settings] : set).filter(Boolean).join(", ");
+  const vectors = tryRead(() => readFileSync(join(folder, VECTORS_FILE), "utf8"));
+  const stored = copies ?? (vectors === undefined ? undefined : await loadCopies(folder));
+  const written = { text, request: { file, set, seed: study.seeds[0] } };
+  // What another version left out may have another meaning today, or be asked for.
+  const { overridesOf, ...scenario }: PageSettings =
+    study.version === VERSION || arms.length === 0 ? written : await asStored(folder, study, written, arms, best);
+  return {
+    ...scenario,
+    vectors,
+    textOf(log) {
+      if (logsOf !== undefined) return readSmallLog(log);
+      const absolute = stored && locateCopy(folder, stored, log.absolute);
+      const content = absolute && readSmallLog({ ...log, absolute });
+      // The reference to a model holds none of the user's data.
+      return copies || parseModelReference(content ?? "") ? content : undefined;
+    },
+    protocols: animation?.animated ?? pickAnimatedProtocols(chosen),
+    sweep: { seeds: study.seeds.length, ...(isOneOfSeveral && { cell }) },
+    runs: await loadCurrentRuns(folder, study, arms, study.seeds.slice(0, WHAT_IF_SEEDS_MAX)),
+    scenes: best.flatMap((summary) => findMissedAlarmScene(summary, best, study.seeds, overridesOf) ?? []),
+  };
+}
+
+interface PageSettings extends Pick<ReportScenario, "text" | "request"> {
+  /** Turns that scenario into the one of some rows. Default: their swept values do. */
+  readonly overridesOf?: (rows: readonly ArmSummary[]) => readonly string[];
+}
+
+/** The settings that change no run, and that the store therefore lacks. */
+const PRESENTATION_KEYS = ["title", "description", "show", "verdict"];
+
+/**
+ * Replaces a written scenario by the stored settings of some arms.
+ * @param rows those that may be animated instead
+ */
+async function asStored(
+  folder: string,
+  study: Study,
+  { text, request }: PageSettings,
+  arms: readonly Arm[],
+  rows: readonly ArmSummary[],
+): Promise<PageSettings> {
+  const settingsOf = await loadStoredSettings(folder, study, [...arms, ...rows.map(({ arm }) => arm)]);
+  const written = new ScenarioLoader(text, { file: request.file, set: study.set ?? [] }).raw();
+  const presentation = Object.fromEntries(PRESENTATION_KEYS.map((key) => [key, written[key]]));
+  const own = settingsOf(arms);
+  const formerRule = ({ sensor }: FreeSettings) => formerAlarmRule(sectionOf(sensor), study.version);
+  return {
+    text: stringify({ ...presentation, ...own }),
+    request: { ...request, set: formerRule(own) },
+    overridesOf(shown) {
+      const other = settingsOf([...shown.map(({ arm }) => arm), ...arms]);
+      const assign = (settings: FreeSettings, key: string) => `${key}=${JSON.stringify(settings[key] ?? null)}`;
+      const changed = Object.keys({ ...own, ...other }).filter((key) => assign(own, key) !== assign(other, key));
+      return [...changed.map((key) => assign(other, key)), ...formerRule(other)];
+    },
+  };
+}
+
+function readSmallLog({
+  absolute,
+  path,
+  isRecordings,
+}: Pick<FileReference, "absolute" | "path" | "isRecordings">): string | undefined {
+  // Pages read neither lists of recordings nor other sets.
+  if (isRecordings && typeof path.at(-1) === "number") return undefined;
+  const read = readInputFile(absolute, isRecordings && "recordings");
+  return "text" in read && !read.isSet && typeof read.text === "string" && read.text.length <= LOG_BYTES_MAX
+    ? read.text
+    : undefined;
+}

@@ -1,0 +1,98 @@
+/**
+ * Removes what comes from a log's rows from the results behind a page, since pages are passed on. Figures over the whole log stay, as does
+ * whatever the scenario itself states.
+ */
+
+import { type Diagnostic, type DiagnosticCode, summaryOf } from "../../../models/base/diagnostics/diagnostic.ts";
+import { INPUT_CODES } from "../../../models/base/diagnostics/input-codes.ts";
+import { escapeRegExp } from "../../../models/base/text-format.ts";
+import type { TabulatedRun } from "../../run/run.ts";
+import { TableBuilder } from "../../run/tables/table-builder.ts";
+import type { StudyAdvice } from "../study/advice.ts";
+
+/** The tables with readings, texts, states and the times of alarms. */
+const ROW_TABLES = ["truth", "beliefs", "events", "heard", "signal", "states", "sends"] as const;
+
+/** The diagnostics that may quote cells. Nothing is known of an uncoded one. */
+const QUOTING_CODES: ReadonlySet<string> = new Set([
+  ...Object.keys(INPUT_CODES),
+  ...([
+    "alarms-by-wording",
+    "events-below-alarm",
+    "foreign-texts",
+    "misread-texts",
+    "outside-encoder-range",
+    "uncoded",
+  ] satisfies DiagnosticCode[]),
+]);
+
+/** The fields whose values are words of the program, whatever a node is called. */
+const KEYWORD_FIELDS = new Set(["code", "level", "kind", "status"]);
+
+/** Assumptions and advice are stored as sentences, so those that quote rows are known only by their form. */
+const HELD_OUT_NAMES = /(?<=held-out groups? out of \d+) \(.*\)(?=, one recording)/u;
+const ALARM_LINE = /^(?:Alarm |… and )/u;
+
+/** Such a name tells nothing, and could not be told from the figures and words of a sentence. */
+const SHORT_NAME = /^(?:\d{1,3}|.{1,2})$/u;
+
+/** Matches any of some names as a whole word, and not as the decimals of a number. */
+function wordPattern(names: readonly string[]): RegExp {
+  const longestFirst = names.toSorted((a, b) => b.length - a.length).map(escapeRegExp);
+  return new RegExp(`(?<![\\p{L}\\p{N}]|\\d\\.)(?:${longestFirst.join("|")})(?![\\p{L}\\p{N}])`, "gu");
+}
+
+export class LogFilter {
+  readonly #aliases: ReadonlyMap<string, string>;
+  readonly #pattern: RegExp;
+
+  /**
+   * @param nodeNames the names that come from the log
+   * @param scenario the text of the scenario and its overrides. The page holds them, so the nodes that they name keep their names
+   */
+  constructor(nodeNames: readonly string[], scenario: string) {
+    const names = [...new Set(nodeNames)].filter((name) => name !== "" && !SHORT_NAME.test(name));
+    const stated = new Set(scenario.match(wordPattern(names)));
+    const hidden = names.filter((name) => !stated.has(name));
+    this.#aliases = new Map(hidden.map((name, i) => [name, `anonymous-${i + 1}`]));
+    this.#pattern = wordPattern(hidden);
+  }
+
+  /** Copies plain data of any result, with other names for the nodes, and without misread texts and the quotes in diagnostics. */
+  apply<Data>(data: Data): Data {
+    if (typeof data === "string") return this.#rename(data.replace(HELD_OUT_NAMES, "")) as Data;
+    if (Array.isArray(data)) return data.map((item) => this.apply(item)) as Data;
+    if (typeof data !== "object" || data === null || ArrayBuffer.isView(data)) return data;
+    const entries = Object.entries(isQuoting(data) ? withoutQuotes(data) : data)
+      .filter(([key]) => key !== "misreadTexts")
+      .map(([key, value]) => [key, KEYWORD_FIELDS.has(key) ? value : this.apply(value)]);
+    return Object.fromEntries(entries);
+  }
+
+  applyToRun({ result, tables }: TabulatedRun): TabulatedRun {
+    const empty = Object.fromEntries(ROW_TABLES.map((name) => [name, new TableBuilder(name).table()]));
+    const protocols = Object.entries(result.protocols).map(([name, { texts: _, ...own }]) => [name, own]);
+    return this.apply({
+      result: { ...result, protocols: Object.fromEntries(protocols) },
+      tables: { ...tables, ...empty },
+    });
+  }
+
+  applyToAdvice(advice: StudyAdvice): StudyAdvice {
+    return this.apply({ ...advice, sentences: advice.sentences.filter((sentence) => !ALARM_LINE.test(sentence)) });
+  }
+
+  #rename(text: string): string {
+    return this.#aliases.size === 0 ? text : text.replace(this.#pattern, (name) => this.#aliases.get(name)!);
+  }
+}
+
+function isQuoting(data: object): data is Diagnostic {
+  return "level" in data && "code" in data && QUOTING_CODES.has(String(data.code));
+}
+
+function withoutQuotes(diagnostic: Diagnostic): Diagnostic {
+  // A run's list of misread texts is made from these values.
+  const values = { ...diagnostic.values, ...(diagnostic.code === "misread-texts" && { sent: [] }) };
+  return { ...diagnostic, values, text: summaryOf(diagnostic.code) };
+}

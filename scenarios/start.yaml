@@ -16,7 +16,7 @@ nodes:
   clockDrift: 20 ppm
   placement: { kind: grid, spacing: 70 m, columns: 12 }
 radio: { kind: ieee802154, txPower: 8 dBm }
-routing: known # precomputed routes cost nothing; with rpl, tune again, since its broadcasts need a shorter broadcastSlotframe
+routing: known # precomputed routes cost nothing; with rpl, tune again
 channel: { environment: factory, pathLoss: { shadowing: 0 dB } } # without random obstacles, every seed needs the same relays
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 2 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
@@ -24,11 +24,12 @@ encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 compare: { deadband: 7 Hz } # five rows with equal filters
-# `tune` chose these settings among all listening modes. This command searches again, and writes them to out/search/tuned.yaml:
+# `tune` chose each row's mode and settings, except TSCH's beacons and slotframes, which are the best of a few tried on eight other seeds.
+# This command searches all of them, and writes them to out/search/tuned.yaml:
 #   npx resonance sweep scenarios/start.yaml --out out/search --seed start-tuning --set protocols=null --set tune.seeds=12 \
 #     --set "verdict={ by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }"
 protocols:
-  mqtt: # the search's slotframe of 181 lasts 5 % longer, but one node then loses many readings in about one seed of eight
+  mqtt:
     keepAlive: 1 h
     responseTimeout: 5 min
     reconnectMax: 20 min
@@ -37,21 +38,21 @@ protocols:
       listening:
         kind: tsch
         receiveWindow: 1 ms
-        beaconInterval: 4 min
+        beaconInterval: 1 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 157, broadcastSlotframe: 4919, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 157, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 43 }
   mqtt-deadband:
     keepAlive: 1 h
     responseTimeout: 5 min
     reconnectMax: 20 min
-    radio: &shared # the searches of the next two rows chose this radio; all three share it, so only their protocols differ
+    radio: &shared # three rows share this radio, so only their protocols differ
       retries: 15
       listening:
         kind: tsch
         receiveWindow: 1 ms
         beaconInterval: 1 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 223, broadcastSlotframe: 9839, rootRule: true }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 199, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 43 }
   mqtt-sn: { radio: *shared }
   resonance: { radio: *shared }
   resonance-full:

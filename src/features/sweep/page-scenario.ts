@@ -97,7 +97,8 @@ async function asStored(
   const written = new ScenarioLoader(text, { file: request.file, set: study.set ?? [] }).raw();
   const presentation = Object.fromEntries(PRESENTATION_KEYS.map((key) => [key, written[key]]));
   const own = settingsOf(arms);
-  const formerRule = ({ sensor }: FreeSettings) => formerAlarmRule(sectionOf(sensor), study.version);
+  const formerRule = ({ sensor }: FreeSettings) =>
+    formerAlarmRule(sectionOf(sensor), study.version, () => study.diagnostics);
   return {
     text: stringify({ ...presentation, ...own }),
     request: { ...request, set: formerRule(own) },

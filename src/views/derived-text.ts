@@ -2,7 +2,7 @@
 
 import { joinList } from "../../models/base/text-format.ts";
 import type { DerivedValues } from "../run/result.ts";
-import { toSweptValue } from "../scenario/sweep/format-value.ts";
+import { sweptValuesOf } from "../study/derived-values.ts";
 
 export const DERIVED_TITLE = "Derived settings";
 
@@ -11,8 +11,9 @@ const VALUES_MAX = 4;
 
 /** A line for each: "audience.grace: 1 min (a sample holds until the next one)". */
 export function derivedLines(derived: readonly DerivedValues[] = []): readonly string[] {
-  return derived.map(({ path, values, reason }) => {
-    const texts = values.map((value) => `${toSweptValue(value)}`);
+  return derived.map((setting) => {
+    const { path, reason } = setting;
+    const texts = sweptValuesOf(setting).map(String);
     const shown = texts.length > VALUES_MAX ? `${texts[0]} to ${texts.at(-1)}` : joinList(texts, "or");
     return `${path}: ${shown} (${reason})`;
   });

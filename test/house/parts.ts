@@ -23,7 +23,10 @@ const FEATURES = [
 const FORMATS = ["units", "durations", "sums", "median", "number-format", "text-format"].map(
   (name) => `models/base/${name}.ts`,
 );
-const PAGE_UI = ["src/addons/browser/page/dom.ts", "src/addons/browser/page/messages.ts", ...FORMATS];
+const PAGE_UI = [
+  ...["dom", "messages", "requests", "problem-list"].map((name) => `src/addons/browser/page/${name}.ts`),
+  ...FORMATS,
+];
 const PROTOCOLS = ["sim/protocol/resonance/", "sim/protocol/baseline/", ...SHARED_PARTS];
 const IMPORTERS = "src/addons/importers/api.ts";
 const RECORDINGS = "src/addons/recordings/models/api.ts";
@@ -112,6 +115,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   ],
   "src/addons/browser/page/ask/": [
     "src/addons/browser/page/ask/",
+    "src/addons/browser/page/page-files.ts",
     "models/base/shell-command.ts",
     "reports/answer/html.ts",
     "reports/page/embedded-simulator.ts",

@@ -5,8 +5,8 @@ import { capital } from "../../../models/base/text-format.ts";
 import { joinSentences } from "../../../reports/charts/chart-values.ts";
 import { noteLines } from "../../../reports/figure/picture.ts";
 import { type FigureStyle, figureSpec, heatMapSpec, tradeOffSpec } from "../../../reports/figure/vega-specs.ts";
-import type { ExplorerFigure } from "../../../reports/page/explorer.ts";
 import {
+  type ExplorerFigure,
   type ExplorerMetric,
   type ExplorerView,
   type MarkPosition,

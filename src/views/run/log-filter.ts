@@ -7,11 +7,19 @@ import { type Diagnostic, type DiagnosticCode, summaryOf } from "../../../models
 import { INPUT_CODES } from "../../../models/base/diagnostics/input-codes.ts";
 import { escapeRegExp } from "../../../models/base/text-format.ts";
 import type { TabulatedRun } from "../../run/run.ts";
-import { TableBuilder } from "../../run/tables/table-builder.ts";
+import type { TableName } from "../../run/tables/table-schemas.ts";
 import type { StudyAdvice } from "../study/advice.ts";
 
 /** The tables with readings, texts, states and the times of alarms. */
-const ROW_TABLES = ["truth", "beliefs", "events", "heard", "signal", "states", "sends"] as const;
+const ROW_TABLES: ReadonlySet<string> = new Set([
+  "truth",
+  "beliefs",
+  "events",
+  "heard",
+  "signal",
+  "states",
+  "sends",
+] satisfies TableName[]);
 
 /** The diagnostics that may quote cells. Nothing is known of an uncoded one. */
 const QUOTING_CODES: ReadonlySet<string> = new Set([
@@ -70,7 +78,9 @@ export class LogFilter {
   }
 
   applyToRun({ result, tables }: TabulatedRun): TabulatedRun {
-    const empty = Object.fromEntries(ROW_TABLES.map((name) => [name, new TableBuilder(name).table()]));
+    const empty = Object.fromEntries(
+      Object.entries(tables).flatMap(([name, table]) => (ROW_TABLES.has(name) ? [[name, withoutRows(table)]] : [])),
+    );
     const protocols = Object.entries(result.protocols).map(([name, { texts: _, ...own }]) => [name, own]);
     return this.apply({
       result: { ...result, protocols: Object.fromEntries(protocols) },
@@ -85,6 +95,10 @@ export class LogFilter {
   #rename(text: string): string {
     return this.#aliases.size === 0 ? text : text.replace(this.#pattern, (name) => this.#aliases.get(name)!);
   }
+}
+
+function withoutRows(table: object): object {
+  return Object.fromEntries(Object.entries(table).map(([name, column]) => [name, column.slice(0, 0)]));
 }
 
 function isQuoting(data: object): data is Diagnostic {

@@ -214,7 +214,13 @@ describe("a sentence", () => {
 
   describe("on plain MQTT", () => {
     const gaining = claimOf(TRIPLE, { gains: [FEWER_BYTES, LATENCY] });
-    const tie = { role: "filtered", claim: claimOf(TIE), contrasts: [FEWER_BYTES, { ...ERROR, outcome: "alike" }] };
+    const contrastsWith = (latency) => [
+      TIE,
+      FEWER_BYTES,
+      { ...ERROR, outcome: "alike" },
+      measured("latency", [6, latency]),
+    ];
+    const tie = { role: "filtered", claim: claimOf(TIE), contrasts: contrastsWith(6) };
     const lineAfterTie = (first, plain) =>
       write([won({ ...tie, ...first }), won({ claim: gaining, ...plain })]).lines[1];
 
@@ -223,7 +229,12 @@ describe("a sentence", () => {
       expect(figuresIn(lineAfterTie())).toEqual([3, 6, 8]);
     });
 
+    it("quotes a range where the two filters' figures differ", () => {
+      expect(figuresIn(lineAfterTie({ contrasts: contrastsWith(5) }))).toEqual([3, 5, 6, 8]);
+    });
+
     it.each([
+      { about: "a gain does not hold for the other filter", first: { contrasts: contrastsWith(9) } },
       { about: "the tie is uncertain", first: { claim: claimOf({ ...TIE, isUncertain: true }) } },
       { about: "the tie has an objection", first: { objection: LINK } },
       { about: "the tie misses a limit", first: { missedLimit: LIMIT } },

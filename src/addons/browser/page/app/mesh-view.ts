@@ -1,7 +1,7 @@
 /** View of an uploaded mesh: answers from its graph, and fields for the gateway and positions. */
 import { make } from "../dom.ts";
-import { fetchResponse } from "../engine/client.ts";
 import type { Engine, MeshDescription, RunSpec, UploadedMesh, UploadedText } from "../messages.ts";
+import { fetchResponse } from "../requests.ts";
 import { readUpload } from "./read-upload.ts";
 import { createDropZone, type UploadedFile } from "./uploads.ts";
 

@@ -1,8 +1,8 @@
 /** Reads an uploaded file, unpacking it in the engine if necessary. */
 import { packedKind, SIGNATURE_BYTES } from "../../../../input/packed-signatures.ts";
 import { button, make } from "../dom.ts";
-import { fetchResponse } from "../engine/client.ts";
 import type { Engine, UploadedText } from "../messages.ts";
+import { fetchResponse } from "../requests.ts";
 import { decodeUpload, type UploadedFile } from "./uploads.ts";
 
 /**

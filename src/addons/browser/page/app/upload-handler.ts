@@ -3,8 +3,8 @@
 import { encodingWarnings } from "../../../../../models/data/table/invalid-bytes.ts";
 import { ScenarioEditor, type SubmitScenario } from "../ask/scenario-editor.ts";
 import { make, saveButton } from "../dom.ts";
-import { fetchResponse, findProblems } from "../engine/client.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
+import { fetchResponse, findProblems } from "../requests.ts";
 import type { AdviceFollowUp } from "./advice-session.ts";
 import { findExample } from "./example.ts";
 import { mountLogView } from "./log-view.ts";

@@ -1,7 +1,7 @@
 /** The part of the what-if panel in which the scenario is edited as text. */
 import { button, make } from "../dom.ts";
-import { fetchResponse, findProblems } from "../engine/client.ts";
 import { DEFAULT_SCENARIO_NAME, type Engine, type RunSpec } from "../messages.ts";
+import { fetchResponse, findProblems } from "../requests.ts";
 import { ScenarioEditor } from "./scenario-editor.ts";
 
 export interface EditPanel {

@@ -49,7 +49,7 @@ describe("an estimate over seeds", () => {
   });
 
   it("is printed with ± only if its interval is symmetric", () => {
-    expect(formatMeasured({ value: 3.83, low: 3.64, high: 3.93 }).margin).toBe("+0.10−0.19");
+    expect(formatMeasured({ value: 3.83, low: 3.64, high: 3.93 }).margin).toBeUndefined();
     expect(formatMeasured({ value: 3.83, low: 3.73, high: 3.93 }).margin).toBe("±0.10");
   });
 

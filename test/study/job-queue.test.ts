@@ -56,7 +56,7 @@ const SCENARIO = `title: Shared jobs
 duration: 3 min
 nodes: { count: 3, draws: [adxl362] }
 topology: { kind: line }
-radio: ieee802154
+radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration }
 protocols: { mqtt: {}, mqtt-deadband: { delta: 1 Hz }, send-all: {} }
 sweep: { protocols.mqtt-deadband.delta: [1 Hz, 2 Hz] }

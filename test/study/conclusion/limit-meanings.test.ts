@@ -49,7 +49,7 @@ const SOLAR = `title: Solar beacon
 duration: 6 h
 nodes: { count: 1, placement: { kind: line, spacing: 2 m }, draws: [{ steady: 1 mA }] }
 radio: ble
-battery: { kind: linear, capacity: 48 mAh, solar: { panel: 0.1 mW, latitude: 0 } }
+battery: { kind: linear, capacity: 48 mAh, solar: { panel: 0.1 mW, latitude: 0, clearness: 50 % } }
 traffic: { kind: periodic, every: 10 min, size: 8 B }
 protocols: [send-all]
 `;
@@ -63,7 +63,8 @@ it("a limit on downtime is judged only by a run that would empty the battery wit
 });
 
 it("a small battery does not vouch for a large one, in a limit or an expectation", () => {
-  const small = "{ who: [node-2], battery: { kind: linear, capacity: 20 mAh, solar: { panel: 1 W, latitude: 0 } } }";
+  const small =
+    "{ who: [node-2], battery: { kind: linear, capacity: 20 mAh, solar: { panel: 1 W, latitude: 0, clearness: 50 % } } }";
   const set = ["duration=1 d", "nodes.count=2", `nodes.groups=[${small}]`, "expect=[downtime <= 0 s]"];
   expect(judge(SOLAR, "downtime <= 0 s", ...set).status).toBe("borderline");
   expect(runText(SOLAR, set).expectations[0].protocols["send-all"]).toMatchObject({ isMet: false, isTooShort: true });

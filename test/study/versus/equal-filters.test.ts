@@ -1,16 +1,18 @@
 // The one definition of equal filters, on short runs of MQTT-SN with a deadband of 6 Hz against Resonance.
 import { describe, expect, it } from "vitest";
 import { withComparison } from "../../../src/study/versus/versus.ts";
-import { runText } from "../../support/scenarios.ts";
+import { runDerived } from "../../support/scenarios.ts";
 
 const SITE = `
 duration: 20 min
+warmup: 0 s
+radio: { kind: ieee802154, listening: lpl }
 nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 5 min, lasts: 1 min } }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 protocols: { mqtt-sn: { delta: 6 Hz, qos: -1 }, resonance: { threshold: 6 Hz } }
 `;
-const pairsOf = (...set: string[]) => withComparison(runText(SITE, set)).versus.pairs;
+const pairsOf = (...set: string[]) => withComparison(runDerived(SITE, set)).versus.pairs;
 
 describe("the filters of a pair", () => {
   it.each([

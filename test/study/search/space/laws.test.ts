@@ -39,6 +39,8 @@ function breaches(patch: Parameters, measuredUs: number, tradeOff?: SearchParame
   return Object.entries(patch).flatMap(([full, value]) => {
     const path = full.replace("protocols.subject.", "");
     const isHeartbeat = ["keepAlive", "sleep", "report.interval"].includes(path);
+    // No stack renews its routes within a quarter of a short run. Contiki-NG's longest finite lifetime bounds them instead.
+    if (path === "rpl.routeLifetime") return timeUs(value) > 0 && timeUs(value) <= 254 * 60e6 ? [] : full;
     const longestUs = Math.min(
       isHeartbeat ? 3600e6 : measuredUs / 4,
       tradeOff?.spends === "latency" ? LATENCY_LIMIT_US : Infinity,

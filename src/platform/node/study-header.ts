@@ -70,6 +70,7 @@ export function buildStudyHeader(
     ...unequalSettingsField(settings),
     ...(settings.expect && { expect: settings.expect }),
     ...showField(settings),
+    ...(settings.tuned && { tuned: settings.tuned }),
     ...referenceValues(settings),
     ...referenceCurves(settings),
     ...(pairs.length > 0 && { silencePairs: pairs }),

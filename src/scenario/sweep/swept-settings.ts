@@ -47,7 +47,7 @@ export function checkSweptPath(path: string, expected = "network or protocol set
 
 /** Whether a path belongs to the study as a whole, and so cannot differ between runs. */
 export function isStudyLevelPath(path: string): boolean {
-  return /^(title|description|show|expect|check|verdict|references|sweep|find|repeat|tune)\b/u.test(path);
+  return /^(title|description|show|expect|check|verdict|references|sweep|find|repeat|tuned?)\b/u.test(path);
 }
 
 /** Returns the source location of a setting's key or value. */

@@ -27,6 +27,7 @@ export function isCertain({ study, groups, rule }: Decision): boolean {
     // More fresh seeds neither lengthen the runs nor choose another setting.
     if (
       group.isByDoubt ||
+      group.isByBudget ||
       (group.contender !== undefined && (findUnsettled(group.contender, rule) || staysTooShort(group.contender)))
     )
       return true;

@@ -13,6 +13,7 @@ import { sortByLimits } from "./standing.ts";
 /** Seeds and times are the new totals. A longer run has a `multiple` if that is known, and a `durationS` if all runs share one. */
 export type Remedy =
   | { readonly kind: "moreSeeds" | "moreSearchSeeds"; readonly seeds: number }
+  | { readonly kind: "largerBudget"; readonly runs: number }
   | { readonly kind: "longerWarmUp"; readonly warmupS: number; readonly durationS: number }
   | { readonly kind: "longerRun"; readonly multiple?: number; readonly durationS?: number }
   | { readonly kind: "smallerBattery"; readonly capacityC?: number }
@@ -22,6 +23,8 @@ export type Remedy =
 export function findRemedy(groups: readonly GroupDecision[], { study, rule }: Decision): Remedy | undefined {
   const open = groups.filter(({ contender }) => contender !== undefined);
   if (open.length === 0) return undefined;
+  if (open.some(({ isByBudget }) => isByBudget))
+    return study.search && { kind: "largerBudget", runs: 2 * study.search.budget };
   if (study.search && open.every(({ isByDoubt, contender }) => isByDoubt && !contender!.isLaterQualityUnknown))
     return { kind: "moreSearchSeeds", seeds: 2 * study.search.choosingSeeds };
   const late = open.flatMap(({ entries }) => entries.flatMap((entry) => findUnsettled(entry, rule) ?? []));

@@ -1,8 +1,6 @@
 /** What an answer states about a decision: the kind of each outcome, why it is undecided, and the entries that it concerns. */
 
 import { isNeverProjected } from "../../run/metrics/metric-columns.ts";
-import { worstPathOf } from "../../run/metrics/metric-value.ts";
-import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import { isUnreached } from "../estimate.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
 import {
@@ -14,8 +12,7 @@ import {
   marginOf,
   statusOf,
 } from "./decision.ts";
-import type { CheckedLimit } from "./question.ts";
-import { isLongestLife } from "./question.ts";
+import { isLongestLife, lacksAlarms } from "./question.ts";
 
 /** Why a study ranks nothing. */
 type Obstacle = "noResults" | "noObjective" | "notObserved" | "notMeasured" | "alarmsUntested";
@@ -24,9 +21,7 @@ type Obstacle = "noResults" | "noObjective" | "notObserved" | "notMeasured" | "a
 export function findObstacle({ groups, rule: { question, asksOnlyLimits } }: Decision): Obstacle | undefined {
   const entries = groups.flatMap((group) => group.entries);
   if (entries.length === 0) return "noResults";
-  const isUntested = ({ decidedBy, estimate }: CheckedLimit): boolean =>
-    estimate === undefined && (worstPathOf(decidedBy) ?? decidedBy) === ALARM_DELAY;
-  if (entries.every(({ limits }) => limits.some(isUntested))) return "alarmsUntested";
+  if (entries.every(({ limits }) => limits.some(lacksAlarms))) return "alarmsUntested";
   if (asksOnlyLimits) return undefined;
   if (!question.hasObjective) return "noObjective";
   if (entries.some(({ value }) => value !== undefined)) return undefined;
@@ -36,7 +31,7 @@ export function findObstacle({ groups, rule: { question, asksOnlyLimits } }: Dec
 type Unranked = "noneReaches" | "noLifetime" | "noRival" | "fails" | "none" | "limits";
 type Decided = "wins" | "winsAlone" | "reachesAlone" | "tie" | "chosen" | "single";
 export type Gap = "tooClose" | "scattered" | "pending";
-type Undecided = "unsettled" | "laterUnknown" | "inDoubt" | "betterInDoubt" | "oneSeed" | Gap;
+type Undecided = "unsettled" | "laterUnknown" | "inDoubt" | "betterInDoubt" | "cutShort" | "oneSeed" | Gap;
 
 /** The outcome of one combination of factors in detail. */
 export interface Standing {
@@ -86,9 +81,11 @@ function classifyWinner({ entries: [first, ...others], arms }: GroupDecision): S
   return { kind: arms.length > 1 ? "chosen" : "single", subjects };
 }
 
-function classifyUndecided({ entries, contender, leads, rule, isPending, isByDoubt }: GroupDecision): Standing {
+function classifyUndecided(group: GroupDecision): Standing {
+  const { entries, contender, leads, rule, isPending, isByDoubt, isByBudget } = group;
   const [first, ...others] = entries;
   if (contender === undefined || isPending) return { kind: "pending", subjects: entries };
+  if (isByBudget) return { kind: "cutShort", subjects: [first, contender] };
   if (findUnsettled(contender, rule)) return { kind: "unsettled", subjects: [contender] };
   if (contender.isLaterQualityUnknown) return { kind: "laterUnknown", subjects: [contender] };
   const isBehind = (entry: DecisionEntry): boolean => !isEligible(entry) || leads.get(entry)!.outcome === "first";

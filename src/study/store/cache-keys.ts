@@ -98,6 +98,7 @@ function splitSettings(readable: FreeSettings): SplitSettings {
     check,
     verdict,
     references,
+    tuned,
     encoder,
     protocols,
     ...world

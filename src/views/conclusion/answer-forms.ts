@@ -43,6 +43,7 @@ export const FORMS = {
   inDoubt: (s: Of<"name">) => `It is not certain whether ${s.name} meets the limits.`,
   betterInDoubt: (s: Of<"name" | "rival">) =>
     `${s.name} leads, but a better setting of ${s.rival} may meet the limits.`,
+  cutShort: (s: Of<"rival">) => `No winner is named, because the budget cut the search for ${s.rival} short.`,
   unsettled: (s: Of<"name">) => `The result is undecided, because the figures of ${s.name} have not settled.`,
   laterUnknown: (s: Of<"name">) =>
     `The limits are undecided for ${s.name}, which reads its charge but was measured on full batteries.`,
@@ -91,6 +92,7 @@ export const FORMS = {
   // What would settle it.
   moreSeeds: (s: Of<"value">) => `Try --seeds ${s.value}.`,
   moreSearchSeeds: (s: Of<"value">) => `Write tune.seeds: ${s.value}.`,
+  largerBudget: (s: Of<"value">) => `To continue it, write tune.budget: ${s.value}.`,
   severalSeeds: () => "One seed proves nothing: try sweep --seeds 5.",
   longerWarmUp: (s: Of<"value" | "other">) =>
     `Write warmup: ${s.value} and duration: ${s.other}, and move the timed events with the warm-up.`,

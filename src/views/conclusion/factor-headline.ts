@@ -178,6 +178,7 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
   const stretches = splitStretches(
     points,
     (point) =>
+      (point.group.isByBudget && point.group.contender!.arm.protocol) ||
       isInDoubt(point) ||
       `${leadersKey(point)} ${isWon(point)} ${isOpen(point)} ${point.group.contender?.isLaterQualityUnknown}`,
   );
@@ -199,7 +200,8 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
   const lineOf = (some: readonly FactorPoint[]): string => {
     const [{ leaders }] = some;
     const slots = { ...objectiveSlots(objective), name: nameOf(some[0]) };
-    const { contender } = some[0].group;
+    const { contender, isByBudget } = some[0].group;
+    if (isByBudget) return FORMS.cutShort({ rival: names.protocol(contender!.arm.protocol) });
     if (contender?.isLaterQualityUnknown) return FORMS.laterUnknown({ name: names.protocol(contender.arm.protocol) });
     if (leaders.length === 0) return isOpen(some[0]) ? FORMS.nearLimit() : FORMS.noLeader();
     if (isInDoubt(some[0])) return FORMS.nearLimit();

@@ -8,6 +8,7 @@ import { FORMS } from "./answer-forms.ts";
 /** The sentence that names the flag or setting to change. */
 export function remedyLine(remedy: Remedy): string {
   if ("seeds" in remedy) return FORMS[remedy.kind]({ value: String(remedy.seeds) });
+  if (remedy.kind === "largerBudget") return FORMS.largerBudget({ value: String(remedy.runs) });
   if (remedy.kind === "longerWarmUp")
     return FORMS.longerWarmUp({ value: lengthText(remedy.warmupS), other: lengthText(remedy.durationS) });
   if (remedy.kind === "smallerBattery" && remedy.capacityC)

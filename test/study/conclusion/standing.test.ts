@@ -10,6 +10,7 @@ import {
   findStanding,
   tallyOutcomes,
 } from "../../../src/study/conclusion/index.ts";
+import { countSeedsMissing } from "../../../src/study/conclusion/question.ts";
 import { compareSides } from "../../../src/study/versus/versus.ts";
 import { studyOf } from "./made-study.ts";
 
@@ -103,6 +104,32 @@ describe("a protocol that reads its charge, on full batteries", () => {
   });
 });
 
+describe("a search that its budget cut short", () => {
+  const searchOf = (cutShort) => ({
+    budget: 300,
+    searches: ["a", "b"].map((protocol) => ({
+      ...{ protocol, factors: {}, settings: { qos: 1 } },
+      isBudgetSpent: protocol === cutShort,
+    })),
+  });
+
+  it("leaves the outcome undecided if its protocol would lose, and needs a larger budget", () => {
+    const decision = conclude([A, B], 4, { search: searchOf("b") });
+    expect(standingOf(decision.groups[0])).toEqual(["cutShort", "ab"]);
+    expect(findRemedy(decision.groups, decision)).toEqual({ kind: "largerBudget", runs: 600 });
+  });
+
+  it("does not matter for the winner, whose lead could only grow", () => {
+    expect(standingOf(conclude([A, B], 4, { search: searchOf("a") }).groups[0])).toEqual(["wins", "ab"]);
+  });
+
+  it("counts in a sweep of the tuned scenario too, and so does the search's margin", () => {
+    const outcomeOf = (rival, tuned) => standingOf(conclude([A, rival], 4, { tuned }).groups[0])[0];
+    expect(outcomeOf(B, [{ protocol: "b", cutShort: true }])).toBe("cutShort");
+    expect([undefined, [{ protocol: "b" }]].map((tuned) => outcomeOf(arm("b", 108), tuned))).toEqual(["wins", "tie"]);
+  });
+});
+
 describe("a beaten rival that leaves the outcome undecided", () => {
   const decision = conclude([A, B], 4, { warmupS: 600 });
   const contender = decision.groups[0].entries[1];
@@ -190,4 +217,14 @@ describe("a tally", () => {
   it("of one protocol counts neither missed nor borderline limits", () => {
     expect(tallyOf([[A], [arm("a", 100, 20)], [arm("a", 100, 9, 4)]])).toEqual({ kind: "holdsIn", held: 1 });
   });
+});
+
+it("a seed without alarms does not miss a limit on their delay, but a slow one does", () => {
+  const limit = { text: "", metric: "alarmDelayS", comparison: "<=", value: 60 };
+  const worlds = [
+    { alarmDelayS: null, slowestAlarmAtS: null },
+    { alarmDelayS: 30, slowestAlarmAtS: 5 },
+    { alarmDelayS: 90, slowestAlarmAtS: 5 },
+  ];
+  expect(countSeedsMissing({ worlds }, [limit])).toBe(1);
 });

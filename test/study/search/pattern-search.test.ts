@@ -94,6 +94,44 @@ describe("the pattern search", () => {
     expect(settings.mode).toBe(1);
   });
 
+  it("repairs a good mode with a value and the timeout that it needs, before it takes a poor mode", async () => {
+    const parameters = [
+      { name: "mode", patches: [{ mode: "asleep" }, { mode: "checking" }], start: 0, isUnordered: true },
+      { name: "qos", patches: [{ qos: -1 }, { qos: 0 }, { qos: 1 }], start: 0 },
+      {
+        name: "retry",
+        patches: [{ retry: 10 }, { retry: 30 }, { retry: 120 }],
+        start: 2,
+        when: ({ qos }) => qos === 1,
+      },
+    ];
+    const { settings } = await searchSettings({
+      ...{ parameters, spent: [], seeds: 8, budget: 500, runsSpent: () => 0 },
+      async measure({ mode, qos, retry }, seeds) {
+        const gain = (mode === "asleep" ? 0.6 : 0) - (qos + 1) / 50;
+        const load = mode === "checking" || retry === 10 ? 0.5 : qos === 1 ? 3 : 2;
+        return { gain, gainsBySeed: Array(seeds).fill(gain), objective: gain, loads: [load], margins: [0] };
+      },
+    });
+    expect(settings).toEqual({ mode: "asleep", qos: 1, retry: 10 });
+  });
+
+  it.each([
+    ["keeps a mode that trails within the noise of its first seeds", [-0.5, 0.3, -0.1], 1],
+    ["drops one that trails as far on each of them (negative control)", [-0.1, -0.1, -0.1], 0],
+  ])("%s", async (_, first, chosen) => {
+    const { settings } = await searchSettings({
+      parameters: [{ name: "mode", patches: [{ mode: 0 }, { mode: 1 }], start: 0, isUnordered: true }],
+      ...{ spent: [], seeds: 24, budget: 500, runsSpent: () => 0 },
+      async measure({ mode }, seeds) {
+        const gains = Array.from({ length: seeds }, (_, seed) => mode * (first[seed] ?? 0.4));
+        const gain = gains.reduce((a, b) => a + b) / seeds;
+        return { gain, gainsBySeed: gains, objective: gain, loads: [], margins: [] };
+      },
+    });
+    expect(settings.mode).toBe(chosen);
+  });
+
   it("tries a mode that cuts off nodes at a lower power at the starting power too", async () => {
     const parameters = [
       { name: "power", patches: [{ power: 0 }, { power: 8 }], start: 1, setsRange: true },

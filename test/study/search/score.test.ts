@@ -88,3 +88,12 @@ it.each([
   });
   expect(meanOf(errors.map((error) => Number(error <= loads[0] + margins[0]))) >= 0.9).toBe(isCovered);
 });
+
+it("a cut-off in one seed of 24 costs the search's scatter, and breaks no limit", () => {
+  const arm = armOf(Array(CHOOSING_SEEDS).fill(0.5));
+  const cutOff = arm.worlds.map((_, seed) => (seed === 5 ? ["node-3"] : []));
+  const scorer = new Scorer(question, arm, CHOOSING_SEEDS);
+  const [safe, risky] = [{}, { cutOff }].map((more) => scorer.score({ arm, diagnostics: [[]], ...more }));
+  expect(Math.exp(safe.gain - risky.gain)).toBeCloseTo(1.12);
+  expect([risky.loads, risky.cutOff]).toEqual([safe.loads, { nodes: ["node-3"], struckSeeds: 1 }]);
+});

@@ -60,6 +60,11 @@ const USES: { readonly [part in Exclude<ModelPart, Settings["radio"]["kind"]>]: 
   // These protocols compute between their samples too.
   jobs: (settings) => USES.alignment(settings) || USES.modules(settings) || hasProtocol(settings, "asking"),
   meshcore: (settings) => hasProtocol(settings, "meshcore"),
+  meshtastic: (settings) => hasProtocol(settings, "meshtastic"),
+  coap: (settings) => hasProtocol(settings, "coap"),
+  "trained-encoders": (settings) => hasSetting(settings, "encoder", ({ kind }) => kind === "trained"),
+  // What sweeps, searches and other commands make of runs changes no run.
+  studies: () => false,
   "mqtt-sn": (settings) => hasProtocol(settings, "mqtt-sn"),
   "nearby-subscribers": ({ audience }) => audience.hops !== undefined,
 };

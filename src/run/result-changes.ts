@@ -43,6 +43,10 @@ export type ModelPart =
   | "modules"
   | "jobs"
   | "meshcore"
+  | "meshtastic"
+  | "coap"
+  | "trained-encoders"
+  | "studies"
   | "mqtt-sn"
   | "nearby-subscribers";
 
@@ -56,10 +60,16 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "The cost of waking a radio depends on the board.",
     "Path loss at 1 m is 40.05 dB, as in free space at 2.4 GHz.",
     "A TCP segment holds up to 1220 bytes, which 6LoWPAN splits into frames.",
-    "A sender starts 12.4 ms before the receiver's expected channel check, as Contiki's does.",
-    "A sender discards a neighbour's wake-up phase after 16 missed acknowledgements or 30 s, not after one miss.",
-    "Frames queued for a neighbour are sent in one burst while it is awake.",
-    "The sender of a broadcast does not listen between its copies.",
+    {
+      onlyWith: ["lpl"],
+      text: "A sender starts 12.4 ms before the receiver's expected channel check, as Contiki's does.",
+    },
+    {
+      onlyWith: ["lpl"],
+      text: "A sender discards a neighbour's wake-up phase after 16 missed acknowledgements or 30 s, not after one miss.",
+    },
+    { onlyWith: ["lpl"], text: "Frames queued for a neighbour are sent in one burst while it is awake." },
+    { onlyWith: ["lpl"], text: "The sender of a broadcast does not listen between its copies." },
     "IPv6 and UDP headers take 6 bytes over a single hop.",
     "A sleepy leaf polls again immediately if more frames are pending.",
     "Waits for polled frames, spacing, padding and TCP retries follow IEEE 802.15.4, Contiki and uIP.",
@@ -70,31 +80,49 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     "Readings arrive with seven digits instead of two decimals.",
     "Resonance forwards messages along a tree if only the gateway subscribes, unless `route` overrides this.",
     "The published vibration data has a sample every 300 ms.",
-    "An alarm active before and after a gap in a log counts once.",
+    { onlyWith: ["logs"], text: "An alarm active before and after a gap in a log counts once." },
   ],
   "0.4.0": [
-    "Batched readings (`batch`) are sent immediately when a reading enters or leaves alarm.",
+    {
+      onlyWith: ["batches"],
+      text: "Batched readings (`batch`) are sent immediately when a reading enters or leaves alarm.",
+    },
     "A node sends a heartbeat after an hour without a message, whatever its protocol.",
-    "CoAP nodes with a long `maxAge` confirm one notification a day, not every one.",
+    { onlyWith: ["coap"], text: "CoAP nodes with a long `maxAge` confirm one notification a day, not every one." },
     { onlyWith: ["meshcore"], text: "MeshCore repeaters are drawn from the relaying nodes if the others are leaves." },
     "Parents keep frames until their sleepy leaves fetch them, and leaves poll faster while they expect an answer.",
     "Nodes that relay for leaves boot before them.",
     "Leaves poll on their own clocks, and polls are encrypted if all frames are (`security: link`).",
-    "With low-power listening, a busy channel never drops a frame: it waits for later channel checks, as in Contiki.",
+    {
+      onlyWith: ["lpl"],
+      text: "With low-power listening, a busy channel never drops a frame: it waits for later channel checks, as in Contiki.",
+    },
     "IEEE 802.15.4 frames are retried up to 7 times with low-power listening and 15 times otherwise, not 3 (`radio.retries`).",
     "IEEE 802.15.4 gateways queue 300 frames, as Linux does, instead of using a node's limit (`radio.queue`).",
     "If readings fluctuate around a limit, an alarm counts as detected when one of its readings arrives, even if the previous alarm has not cleared.",
-    "CoAP nodes that renew their registration publish their value once, not once per gateway request.",
+    {
+      onlyWith: ["coap"],
+      text: "CoAP nodes that renew their registration publish their value once, not once per gateway request.",
+    },
     "A sleepy leaf drops its parent after four consecutive unanswered frames, then retries with increasing back-off.",
     "Energy use includes powering up a LoRa radio at boot, and low-power listening copies sent by a node that goes down mid-transmission.",
-    "Leaves that listen on a schedule (`csl`) also drop an unresponsive parent.",
+    { onlyWith: ["csl"], text: "Leaves that listen on a schedule (`csl`) also drop an unresponsive parent." },
     "MQTT and MQTT-SN clients republish their last value after a lost connection; CoAP nodes do so when the gateway loses their registration.",
     "An MQTT client whose messages are not acknowledged reconnects after two unanswered keep-alives.",
-    "Signal-to-noise ratios from a file apply to the bandwidth they were measured at, not to every preset's (`topology.snrBandwidth`).",
+    {
+      onlyWith: ["lora"],
+      text: "Signal-to-noise ratios from a file apply to the bandwidth they were measured at, not to every preset's (`topology.snrBandwidth`).",
+    },
     "A single node on a line or grid is placed one spacing from its gateway, not on it.",
-    "When a log's elapsed time resets after a restart, it continues from the previous reading.",
-    "Phase-locking nodes adopt the oldest node's phase, and send fewer beacons when many are in range.",
-    "Unsealed `latent-stream` sessions no longer restart after 1,000 states.",
+    {
+      onlyWith: ["logs"],
+      text: "When a log's elapsed time resets after a restart, it continues from the previous reading.",
+    },
+    {
+      onlyWith: ["phase-lock"],
+      text: "Phase-locking nodes adopt the oldest node's phase, and send fewer beacons when many are in range.",
+    },
+    { onlyWith: ["hidden-states"], text: "Unsealed `latent-stream` sessions no longer restart after 1,000 states." },
     {
       onlyWith: ["lora"],
       text: "LoRaWAN devices send a confirmed message once, not up to eight times, unless `transmissions` overrides this.",
@@ -125,7 +153,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["lora"],
       text: "LoRaWAN lifetimes exclude all that devices send before reaching their fastest data rate, not only the first message.",
     },
-    "Boards draw the current measured with Meshtastic and MeshCore firmware, which keeps processors awake unless power saving is on (`powerSaving`).",
+    {
+      onlyWith: ["lora"],
+      text: "Boards draw the current measured with Meshtastic and MeshCore firmware, which keeps processors awake unless power saving is on (`powerSaving`).",
+    },
     {
       onlyWith: ["lora"],
       text: "LoRa mesh nodes transmit at the highest power that the region and board allow, not at 14 dBm (`radio.txPower`).",
@@ -134,15 +165,30 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["meshcore"],
       text: "MeshCore's preamble has 32 symbols at spreading factors 7 and 8, and its nodes do not sense the channel before sending (`radio.access`).",
     },
-    "Meshtastic nodes send no battery status by default, and on the public channel lengthen intervals that are too short (`publicChannel`).",
-    "A solar panel delivers its current to a 3.7 V battery, not its power to the board's 3.3 V rail.",
-    "Unless intervals are set, Meshtastic sensors send a reading every 5 min (30 min on the public channel) and battery status hourly; routers send battery status twice a day.",
-    "Meshtastic routers keep the configured intervals, unless these are too short for the public channel.",
+    {
+      onlyWith: ["meshtastic"],
+      text: "Meshtastic nodes send no battery status by default, and on the public channel lengthen intervals that are too short (`publicChannel`).",
+    },
+    {
+      onlyWith: ["solar"],
+      text: "A solar panel delivers its current to a 3.7 V battery, not its power to the board's 3.3 V rail.",
+    },
+    {
+      onlyWith: ["meshtastic"],
+      text: "Unless intervals are set, Meshtastic sensors send a reading every 5 min (30 min on the public channel) and battery status hourly; routers send battery status twice a day.",
+    },
+    {
+      onlyWith: ["meshtastic"],
+      text: "Meshtastic routers keep the configured intervals, unless these are too short for the public channel.",
+    },
     {
       onlyWith: ["lora"],
       text: "In LoRa meshes, protocols without their own firmware draw the same listening current as Meshtastic nodes (processor awake); on a RAK4631 all draw the same.",
     },
-    "Meshtastic routers and bases do not decrement the hop limit of packets relayed by a favourite router or base (`favourites`).",
+    {
+      onlyWith: ["meshtastic"],
+      text: "Meshtastic routers and bases do not decrement the hop limit of packets relayed by a favourite router or base (`favourites`).",
+    },
     {
       onlyWith: ["meshcore"],
       text: "MeshCore nodes where users write messages keep Bluetooth on for phones, which draws more current where it was measured.",
@@ -151,11 +197,17 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   "0.5.0": [
     "Programs' sockets match addresses as well as ports: multicast needs `addMembership`, broadcast needs `setBroadcast`, and options such as `localPort`, `signal` and `reuseAddr` take effect.",
     "The worst-case lifetime of ESP32 and ESP8266 modules includes a regulator, and for the ESP32 the slowest measured boot.",
-    "A column `deviation` in a link table makes that link fade; it was ignored.",
-    "The example scenarios with positions, `init` and `advise` use a named environment, with more shadowing and with fading.",
+    { onlyWith: ["link-files"], text: "A column `deviation` in a link table makes that link fade; it was ignored." },
+    {
+      onlyWith: ["studies"],
+      text: "The example scenarios with positions, `init` and `advise` use a named environment, with more shadowing and with fading.",
+    },
     "With fading, a leaf chooses its parent by the quality of its own link first.",
     "A site where half of the nodes have only weak links is simulated over those links instead of refused.",
-    "Missing rows in a K7 trace of SmartMesh's neighbour reports no longer count as losses.",
+    {
+      onlyWith: ["link-files"],
+      text: "Missing rows in a K7 trace of SmartMesh's neighbour reports no longer count as losses.",
+    },
     "MQTT nodes count an undecodable payload as `malformed` only on the readings' topics.",
     {
       onlyWith: ["ble"],
@@ -184,7 +236,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A Wi-Fi station out of everyone's range searches for an access point too, and in deep sleep at most once per sample.",
     },
     { onlyWith: ["wifi"], text: "With `routing: rpl`, IP protocols on Wi-Fi choose only access points as parents." },
-    "An ESP32 boots from deep sleep in 287 ms, not in the 70 ms of tuned firmware (`radio.boot`); boots count as processor energy, not as parts.",
+    {
+      onlyWith: ["wifi"],
+      text: "An ESP32 boots from deep sleep in 287 ms, not in the 70 ms of tuned firmware (`radio.boot`); boots count as processor energy, not as parts.",
+    },
     {
       onlyWith: ["wifi"],
       text: "A TLS handshake keeps a Wi-Fi device awake for 1.2 s (`radio.tlsHandshake`), and `security: link` lengthens ESP-NOW frames.",
@@ -193,24 +248,60 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["wifi"],
       text: "The light-sleep current of a Wi-Fi device depends on `radio.beacons` and `nodes.currents.sleep`.",
     },
-    "Link loss (`topology.link.loss`) applies to radios over a topology from a file too.",
-    "CoAP nodes with a backlog confirm a notification to measure the round trip, instead of keeping a 3 s pause after a retransmitted registration.",
+    {
+      onlyWith: ["link-files"],
+      text: "Link loss (`topology.link.loss`) applies to radios over a topology from a file too.",
+    },
+    {
+      onlyWith: ["coap"],
+      text: "CoAP nodes with a backlog confirm a notification to measure the round trip, instead of keeping a 3 s pause after a retransmitted registration.",
+    },
     "Readings that CoAP, Bluetooth mesh and `latent-stream` nodes drop from their own full queue count as `droppedAtSource`.",
-    "Bluetooth mesh nodes cache 32 messages and have 32 relay buffers beside 6 for their own messages, which go first, as in Zephyr today.",
+    {
+      onlyWith: ["ble"],
+      text: "Bluetooth mesh nodes cache 32 messages and have 32 relay buffers beside 6 for their own messages, which go first, as in Zephyr today.",
+    },
     {
       onlyWith: ["lora"],
       text: "LoRaWAN class A devices keep their gateway with `routing: rpl`, also after a reboot, and send no RPL messages.",
     },
-    "Zip archives and workbooks with a wrong checksum or size, or with missing parts, are refused instead of being read.",
-    "A log's times are in the unit of their heading even if they resemble dates, and WinCC's records such as `$RT_OFF$` are not readings.",
-    "Log detection never takes a time, counter, id or receiver's field for the reading, nor a time, counter or receiver for the node.",
-    "RPL's link estimates count every transmission of a frame, as Contiki-NG's do.",
-    "The gateway that a mesh file marks, such as a Zigbee coordinator, is the gateway of a run.",
-    "Cooja's edges and K7 links are directed, and Cooja's unit disk gives links. K7 bursts without a row count as lost, and losses refer to the trace's frame length.",
-    "In mesh files, an SNR of -32 dB is no link, units in the headings of positions apply, and degrees under x and y are not read as metres.",
-    "A `latent-stream` node starts a new session when its next hop changes; before, sealed streams to a former parent were lost for good.",
-    "A `latent-stream` gateway delivers a state once if it arrives through two neighbours.",
-    "A corrupted direct message that lacks its send time counts as malformed instead of ending the run.",
+    {
+      onlyWith: ["tables"],
+      text: "Zip archives and workbooks with a wrong checksum or size, or with missing parts, are refused instead of being read.",
+    },
+    {
+      onlyWith: ["logs"],
+      text: "A log's times are in the unit of their heading even if they resemble dates, and WinCC's records such as `$RT_OFF$` are not readings.",
+    },
+    {
+      onlyWith: ["logs"],
+      text: "Log detection never takes a time, counter, id or receiver's field for the reading, nor a time, counter or receiver for the node.",
+    },
+    { onlyWith: ["rpl"], text: "RPL's link estimates count every transmission of a frame, as Contiki-NG's do." },
+    {
+      onlyWith: ["link-files"],
+      text: "The gateway that a mesh file marks, such as a Zigbee coordinator, is the gateway of a run.",
+    },
+    {
+      onlyWith: ["link-files"],
+      text: "Cooja's edges and K7 links are directed, and Cooja's unit disk gives links. K7 bursts without a row count as lost, and losses refer to the trace's frame length.",
+    },
+    {
+      onlyWith: ["link-files"],
+      text: "In mesh files, an SNR of -32 dB is no link, units in the headings of positions apply, and degrees under x and y are not read as metres.",
+    },
+    {
+      onlyWith: ["hidden-states"],
+      text: "A `latent-stream` node starts a new session when its next hop changes; before, sealed streams to a former parent were lost for good.",
+    },
+    {
+      onlyWith: ["hidden-states"],
+      text: "A `latent-stream` gateway delivers a state once if it arrives through two neighbours.",
+    },
+    {
+      onlyWith: ["faults"],
+      text: "A corrupted direct message that lacks its send time counts as malformed instead of ending the run.",
+    },
     {
       onlyWith: ["lora"],
       text: "A LoRaWAN network server ignores a Join-Request with an old DevNonce, so a replay no longer resets the frame counters.",
@@ -220,20 +311,44 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["lora"],
       text: "A LoRa node that wakes or falls asleep during a transmission completes it, and sleeps again after a frame that it sends while asleep.",
     },
-    "A CoAP gateway no longer redelivers an old notification after a node re-registers.",
+    { onlyWith: ["coap"], text: "A CoAP gateway no longer redelivers an old notification after a node re-registers." },
   ],
   "0.6.0": [
-    "A sweep simulates seeds with most nodes out of range or a disconnected topology, and its means include them (`outOfRange`); it exits with 0, not 1.",
-    "A sweep with an invalid cell is bad input: `validate` exits with 2, not 0, and `sweep` with 2 before simulating, not with 1 afterwards.",
+    {
+      onlyWith: ["studies"],
+      text: "A sweep simulates seeds with most nodes out of range or a disconnected topology, and its means include them (`outOfRange`); it exits with 0, not 1.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "A sweep with an invalid cell is bad input: `validate` exits with 2, not 0, and `sweep` with 2 before simulating, not with 1 afterwards.",
+    },
     "Node names with #, +, /, % or a leading $ are percent-encoded in MQTT and MQTT-SN topics.",
     "Control messages of RPL and Plumtree, and MeshCore's adverts and paths, count as `routing` bytes, not as `application`.",
     "Sensors with several quantities have an `nrmse`.",
-    "The reliability target leaves out messages and events too young to have arrived, and passes a protocol with nothing to send after the warm-up.",
-    "The interval of a counted share, such as the PDR, allows for the number of trials.",
-    "Settings that `together` ties are compared within their cell, and a sweep with curves of error concludes at equal error.",
-    "A receiver that stays on for the next copy of a strobe no longer pays for a second wake-up.",
-    "A receiver that waits for the next copy of a strobe goes back to sleep if the strobe is cut short.",
-    "The receivers of a broadcast strobe's copy share its events: simultaneous events fire in another order, and an aborted reception resumes with the next copy.",
+    {
+      onlyWith: ["studies"],
+      text: "The reliability target leaves out messages and events too young to have arrived, and passes a protocol with nothing to send after the warm-up.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "The interval of a counted share, such as the PDR, allows for the number of trials.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "Settings that `together` ties are compared within their cell, and a sweep with curves of error concludes at equal error.",
+    },
+    {
+      onlyWith: ["lpl"],
+      text: "A receiver that stays on for the next copy of a strobe no longer pays for a second wake-up.",
+    },
+    {
+      onlyWith: ["lpl"],
+      text: "A receiver that waits for the next copy of a strobe goes back to sleep if the strobe is cut short.",
+    },
+    {
+      onlyWith: ["lpl"],
+      text: "The receivers of a broadcast strobe's copy share its events: simultaneous events fire in another order, and an aborted reception resumes with the next copy.",
+    },
     {
       onlyWith: ["wifi"],
       text: "Wi-Fi stations freeze their back-off while the channel is busy, defer for others' acknowledgements, and collide if they begin in the same slot.",
@@ -243,17 +358,44 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "ESP-NOW doubles its contention window with each retry, and retries 7 times, not 20 (`radio.retries`).",
     },
     "Gilbert-Elliott loss has the same distribution but other random draws, so a seed gives other bursts.",
-    "Calibration takes the RSSI where the SNR may be clipped, uses the rates, powers and distances of link tables, skips downlinks, and names the gateways in its fragment.",
-    "Phase locking learns clock rates from beacons that are 6 bytes longer, and strobes every fourth beacon for a whole interval.",
+    {
+      onlyWith: ["studies"],
+      text: "Calibration takes the RSSI where the SNR may be clipped, uses the rates, powers and distances of link tables, skips downlinks, and names the gateways in its fragment.",
+    },
+    {
+      onlyWith: ["phase-lock"],
+      text: "Phase locking learns clock rates from beacons that are 6 bytes longer, and strobes every fourth beacon for a whole interval.",
+    },
     "On IEEE 802.15.4 with `always-on` or `lpl`, `restRadio` and `radio_sleep()` turn the receiver off. This includes Meshtastic's deep sleep and Bluetooth Mesh's Low Power nodes.",
-    "The command `calibrate` fits path loss, shadowing and fading together from counts, bounds omitted links at the table's cut-off, and uses only the levels if strong links lose many frames.",
-    "A log's rows in no order are sorted by time, not placed 1 µs apart, and node names that differ only in the kind of space are one node.",
-    "Log detection adds no duration to a date, and prefers a reading that fluctuates to a column that only rises or is constant for each node.",
+    {
+      onlyWith: ["studies"],
+      text: "The command `calibrate` fits path loss, shadowing and fading together from counts, bounds omitted links at the table's cut-off, and uses only the levels if strong links lose many frames.",
+    },
+    {
+      onlyWith: ["logs"],
+      text: "A log's rows in no order are sorted by time, not placed 1 µs apart, and node names that differ only in the kind of space are one node.",
+    },
+    {
+      onlyWith: ["logs"],
+      text: "Log detection adds no duration to a date, and prefers a reading that fluctuates to a column that only rises or is constant for each node.",
+    },
     "Raw UDP baselines do not forward a message whose TTL exceeds their own hop limit, as after a `corrupted` fault.",
-    "A lasting clock drift that TSCH cannot follow no longer violates the invariant `recovery`.",
-    "The invariant `recovery` does not expect messages that arrive in the control run only because they are replayed, or that a lasting one-way cut stops amid lasting partial loss.",
-    "Two readings that share a timestamp because of a `clock` fault no longer violate the invariant `twice`.",
-    "The command `calibrate` takes its intervals from the scatter between links, weights bursts of frames less, and reads omitted zeros and relayed uplinks in servers' logs correctly.",
+    {
+      onlyWith: ["tsch"],
+      text: "A lasting clock drift that TSCH cannot follow no longer violates the invariant `recovery`.",
+    },
+    {
+      onlyWith: ["faults"],
+      text: "The invariant `recovery` does not expect messages that arrive in the control run only because they are replayed, or that a lasting one-way cut stops amid lasting partial loss.",
+    },
+    {
+      onlyWith: ["faults"],
+      text: "Two readings that share a timestamp because of a `clock` fault no longer violate the invariant `twice`.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "The command `calibrate` takes its intervals from the scatter between links, weights bursts of frames less, and reads omitted zeros and relayed uplinks in servers' logs correctly.",
+    },
   ],
   "0.7.0": [
     {
@@ -348,7 +490,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
   ],
   "0.8.0": [
     "Samples and generated traffic follow each node's own clock (`nodes.clockDrift`), so nodes that collide once drift apart. Recorded time stamps stay.",
-    "A limit on latency in `verdict.require` must also hold for the updates, where any were delivered.",
+    {
+      onlyWith: ["studies"],
+      text: "A limit on latency in `verdict.require` must also hold for the updates, where any were delivered.",
+    },
     {
       onlyWith: ["accelerator"],
       text: "Only work marked `forAccelerator` runs on the accelerator. The SVD, rotations and all other work use the board's processor, and draw its current.",
@@ -380,7 +525,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "With links measured by channel, a MAC that does not hop uses those of its own channel, even the default one.",
     },
     {
-      onlyWith: ["radio"],
+      onlyWith: ["studies", "radio"],
       text: "Sweeps treat `radio.listening.phase: locked`, `check`, `spread` and TSCH's `start` as factors, each value with its own conclusion.",
     },
     { onlyWith: ["faults"], text: "The standard faults take the busiest relay from each protocol's own network." },
@@ -436,7 +581,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "The drift of a `clock` fault does not make a phase-locked node's channel checks jump.",
     },
     {
-      onlyWith: ["radio"],
+      onlyWith: ["studies", "radio"],
       text: "The search of `tune` keeps a phase lock's beacon interval within 15 min, takes only CSL periods that OpenThread accepts, and leaves ESP-NOW's retries alone.",
     },
     { onlyWith: ["lora", "traffic"], text: "Downlinks to LoRaWAN class C devices are queued per device." },
@@ -445,7 +590,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       text: "A Wi-Fi station in light sleep stays awake until the packets that a beacon announced have been sent.",
     },
     {
-      onlyWith: ["alignment"],
+      onlyWith: ["trained-encoders", "alignment"],
       text: "The three shipped bearing encoders are retrained, with a classifier of features. Other model files give the same results.",
     },
     {
@@ -465,10 +610,19 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["traffic"],
       text: "A written battery makes lifetime the default objective, unless the traffic is saturated.",
     },
-    "In a sweep, a protocol whose mean is beyond a limit neither wins nor ties. Under `tune`, a lead between 5 and 12 % is undecided.",
-    "The search of `tune` divides the NRMSE by the confirmation's range, shares the conclusion's reliability target, and takes its margins from the variation between seeds.",
-    "The search takes longer strides on fine ladders, keeps a ladder's lowest value under a tight limit, and drops candidates that cannot gain. Metrics declare whether they bound the error or the latency.",
-    { onlyWith: ["tables"], text: "The search does not lower the power on links of given strength." },
+    {
+      onlyWith: ["studies"],
+      text: "In a sweep, a protocol whose mean is beyond a limit neither wins nor ties. Under `tune`, a lead between 5 and 12 % is undecided.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "The search of `tune` divides the NRMSE by the confirmation's range, shares the conclusion's reliability target, and takes its margins from the variation between seeds.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "The search takes longer strides on fine ladders, keeps a ladder's lowest value under a tight limit, and drops candidates that cannot gain. Metrics declare whether they bound the error or the latency.",
+    },
+    { onlyWith: ["studies", "tables"], text: "The search does not lower the power on links of given strength." },
     {
       onlyWith: ["windows"],
       text: "For windows of a signal, the search covers smoothing, the vector's packing, and thresholds up to 0.99.",
@@ -477,11 +631,20 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["faults"],
       text: "A node that a fault destroys has no readings or alarms from then on, and does not hold up the start-up.",
     },
-    "A tuned sweep keeps faults at their place in the measured time, and judges limits on totals over the written time.",
-    { onlyWith: ["rpl"], text: "The search counts RPL's DIOs at their long-run rate." },
-    "Phase-locked nodes adopt any faster clock rate, so static networks of hundreds of nodes keep their lock and last longer.",
-    "With `audience.hops`, the search leaves the range alone, since that decides who subscribes. A flood over many hops starts from reliable forwarding.",
-    { onlyWith: ["tcp"], text: "The search covers MQTT's CONNACK timeout." },
+    {
+      onlyWith: ["studies"],
+      text: "A tuned sweep keeps faults at their place in the measured time, and judges limits on totals over the written time.",
+    },
+    { onlyWith: ["studies", "rpl"], text: "The search counts RPL's DIOs at their long-run rate." },
+    {
+      onlyWith: ["phase-lock"],
+      text: "Phase-locked nodes adopt any faster clock rate, so static networks of hundreds of nodes keep their lock and last longer.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "With `audience.hops`, the search leaves the range alone, since that decides who subscribes. A flood over many hops starts from reliable forwarding.",
+    },
+    { onlyWith: ["studies", "tcp"], text: "The search covers MQTT's CONNACK timeout." },
     { onlyWith: ["leaves"], text: "A poll that reaches a sleepy leaf's former parent does not count as `malformed`." },
     {
       onlyWith: ["faults"],
@@ -497,7 +660,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["radio"],
       text: "The CCA threshold limits only links to nodes that wake on a CCA. A sleeping leaf that can poll a gateway gets no battery relay, and with `listening: sleepy-leaf` no battery node relays.",
     },
-    "Phase-locked nodes strobe a beacon for discovery every 6 h instead of every fourth beacon, and a clock rate that a passing change raised returns.",
+    {
+      onlyWith: ["phase-lock"],
+      text: "Phase-locked nodes strobe a beacon for discovery every 6 h instead of every fourth beacon, and a clock rate that a passing change raised returns.",
+    },
     { onlyWith: ["ble"], text: "A Bluetooth beacon's first advertising event has the standard's random delay too." },
     {
       onlyWith: ["lora", "faults"],
@@ -512,9 +678,18 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["tables"],
       text: "An added gateway stands at the middle of the nodes' heights, and the parts on which a large site is tuned keep their heights.",
     },
-    "The search of `tune` races the combinations of modes, and can choose other settings. It confirms a question that depends on time on the written times, and tuned protocols within 12 % tie.",
-    "A limit under a required condition is judged as any other limit, on the site as it was planned. A condition that no protocol meets leaves none eligible, and one that never took effect is not tested.",
-    "Delivery ratios are compared by their losses, and lifetimes at the shelf life by their draw. A single protocol without settings to choose from is judged only by the written limits.",
+    {
+      onlyWith: ["studies"],
+      text: "The search of `tune` races the combinations of modes, and can choose other settings. It confirms a question that depends on time on the written times, and tuned protocols within 12 % tie.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "A limit under a required condition is judged as any other limit, on the site as it was planned. A condition that no protocol meets leaves none eligible, and one that never took effect is not tested.",
+    },
+    {
+      onlyWith: ["studies"],
+      text: "Delivery ratios are compared by their losses, and lifetimes at the shelf life by their draw. A single protocol without settings to choose from is judged only by the written limits.",
+    },
     { onlyWith: ["traffic"], text: "The age of information is measured for generated traffic." },
   ],
   "0.11.0": [
@@ -522,19 +697,28 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["radio"],
       text: "A radio's wake-up to transmit and its transmitter's ramp-up count as transmit energy, not as receive energy. Total energy and lifetimes are the same.",
     },
-    "A grid and the search of `tune` give a better setting that is in doubt more seeds, and can choose it. Under `find`, each value also tries its neighbours' settings.",
+    {
+      onlyWith: ["studies"],
+      text: "A grid and the search of `tune` give a better setting that is in doubt more seeds, and can choose it. Under `find`, each value also tries its neighbours' settings.",
+    },
     "A limit on the PDR reads the settled PDR, in which a growing backlog counts as lost. A limit on current holds for every battery node, and `tune` does not sacrifice a node.",
     "Gateways boot at the start of the run, so they lose no first messages.",
     "A subscriber orders readings by the timestamp that it sees, or else by their arrival.",
-    "Recovery ends when every live subscriber has heard a node that it would hear without the fault. A destroyed node has no lifetime, and a lost gateway is tested like a lost relay.",
+    {
+      onlyWith: ["faults"],
+      text: "Recovery ends when every live subscriber has heard a node that it would hear without the fault. A destroyed node has no lifetime, and a lost gateway is tested like a lost relay.",
+    },
     {
       onlyWith: ["tables"],
       text: "A file of positions supplies its routers, relays and leaves, and a JSON file also its floors and gateways.",
     },
     "A coin cell's charge ends at its node's peak current, unless it is `buffered`. A stated temperature no longer lengthens the worst case of a coin cell or an LS14500. A RuuviTag's wake-up costs 3.4 µC instead of 4.9.",
     "A module's `check` sees all nodes at one instant, and an `eventually` that is still false at the end is undecided. A run without samples or messages has no `unheardAfterFaults`.",
-    "The search of `tune` starts again if its choice misses a limit, and lets a flood near a gateway try sleeping nodes.",
-    "An outage loses a node's memory if any of its overlapping faults does.",
+    {
+      onlyWith: ["studies"],
+      text: "The search of `tune` starts again if its choice misses a limit, and lets a flood near a gateway try sleeping nodes.",
+    },
+    { onlyWith: ["faults"], text: "An outage loses a node's memory if any of its overlapping faults does." },
     "A node's first heartbeat or keep-alive falls at a random point of its interval.",
     {
       onlyWith: ["radio"],
@@ -542,14 +726,20 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
   ],
   "0.12.0": [
-    "In every estimate, the PDR is the settled one, and latency is that of the updates. A seed that never aligns, locks, joins or recovers makes that mean infinite.",
+    {
+      onlyWith: ["studies"],
+      text: "In every estimate, the PDR is the settled one, and latency is that of the updates. A seed that never aligns, locks, joins or recovers makes that mean infinite.",
+    },
     {
       onlyWith: ["faults"],
       text: "Recovery awaits only the nodes that lost something to a fault, and takes no time if none did.",
     },
-    "Where its seeds disagree, `find` gives the quoted value four times the seeds.",
+    { onlyWith: ["studies"], text: "Where its seeds disagree, `find` gives the quoted value four times the seeds." },
     "A payload without a timestamp is credited to the message that carried it. Where equal values were lost or repeated, that changes latency, age, PDR and the digest.",
-    "Phase locking converts a beacon's age from its sender's clock, so queued beacons unlock no network; FTSP's beacons are 6 bytes longer. A search without progress backs off, a brief silence ends no lock, and a neighbour in phase gets its reply in a short strobe. Sleepy nodes take no part, and count in none of the lock's metrics.",
+    {
+      onlyWith: ["phase-lock"],
+      text: "Phase locking converts a beacon's age from its sender's clock, so queued beacons unlock no network; FTSP's beacons are 6 bytes longer. A search without progress backs off, a brief silence ends no lock, and a neighbour in phase gets its reply in a short strobe. Sleepy nodes take no part, and count in none of the lock's metrics.",
+    },
     {
       onlyWith: ["alignment"],
       text: "Anchors travel in bursts at every check interval. A parent serves its sleepy children side by side, and with `with: gateway` they stay awake for replies. Unanswered requests back off further, and retries to the gateway have jitter. The time to align waits for all nodes that return from a power cut, and for none that is down throughout.",
@@ -558,7 +748,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["radio"],
       text: "Under low-power listening, `forward: counter` backs off for up to eight check intervals by default, and phase-locked nodes send their queued broadcasts in a burst.",
     },
-    "The search of `tune` skips the ladders of a MAC mode that no node uses, and does not lengthen the warm-up of a collapsed candidate.",
+    {
+      onlyWith: ["studies"],
+      text: "The search of `tune` skips the ladders of a MAC mode that no node uses, and does not lengthen the warm-up of a collapsed candidate.",
+    },
     {
       onlyWith: ["link-files"],
       text: "The headings of an edge list are no nodes, and quotes are not part of its names.",
@@ -792,6 +985,10 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
   ],
   "0.17.0": [
+    {
+      onlyWith: ["studies"],
+      text: "The search of `tune` repairs a mode before it gives it up, puts a price on a rare cut-off, tries its rivals' radio, and keeps to TSCH's slotframes that form a network. No winner is named while a loser's search was cut short.",
+    },
     "A projected current leaves out what its node drew by chance, so the first death is no longer too early.",
     { onlyWith: ["logs"], text: "A deadband never sends a change that equals it. Rounding used to decide such a tie." },
     {

@@ -17,5 +17,5 @@ export function partsUsedBy({ file, set = [], only }: Omit<StudyDefinition, "mea
     assert.ok(cell.ok, `A cell of ${file} does not load.`);
     return cell.scenario;
   });
-  return partsUsedIn(scenarios);
+  return new Set([...partsUsedIn(scenarios), "studies"]);
 }

@@ -41,13 +41,20 @@ const STACKS: { readonly [modes: string]: string } = {
 function stackNotes(searches: readonly ProtocolSearch[], names: ArmNames): readonly string[] {
   const byStack = Map.groupBy(
     searches.filter(({ listening }) => listening),
-    ({ listening }) => STACKS[listening!.modes.join()] ?? "no stack that we know",
+    (search) => STACKS[usedModes(search).join()] ?? "none that we know",
   );
   const clauses = Array.from(byStack, ([stack, own]) => {
     const protocols = new Set(own.map(({ protocol }) => names.protocol(protocol)));
     return `${stack} has the listening modes of ${joinList([...protocols])}`;
   });
   return clauses.length === 0 ? [] : [`Of real stacks, ${clauses.join("; ")}.`];
+}
+
+/** The modes of a few surveyed sites, and any that only some of the search's seeds needed. */
+function usedModes(search: ProtocolSearch): readonly unknown[] {
+  const settings = usedSettings(search);
+  const chosen = ["radio.listening.kind", "radio.leaves.kind"].flatMap((path) => settings[path] ?? []);
+  return [...new Set([...search.listening!.modes, ...(search.given ? chosen : [])])];
 }
 
 /** The given and the chosen values, without those of a MAC mode that no node has. */

@@ -40,8 +40,9 @@ protocols:
 
 /** All that a draft has because the user named an alarm. It ends the section `audience`. */
 function alarmLines(alarm: FreeSettings): string {
-  return `  alarm: ${formatYamlFlow(alarm)}
-`;
+  // An alarm on a rate has no limit that a single reading crosses.
+  const crossings = "reporting: { crossings: sent } # a reading that starts or ends an alarm passes every filter\n";
+  return `  alarm: ${formatYamlFlow(alarm)}\n${alarm.rate === undefined ? crossings : ""}`;
 }
 
 /** Formats a value as one-line YAML. */

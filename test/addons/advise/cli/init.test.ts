@@ -56,6 +56,16 @@ describe("the scenario drafted for a log", () => {
     );
   });
 
+  it.each([
+    [">22", "sent"],
+    ["<21 or >23", "sent"],
+    ["3 in 2 min", "filtered"],
+    [undefined, "filtered"],
+  ])("sends crossings only if the alarm has a limit: %s", (rule, crossings) => {
+    const text = log("time,value", (time, i) => `${time},${20 + (i % 5)}`);
+    expect(drafted(text, { alarm: rule && parseAlarm(rule) }).settings.reporting.crossings).toBe(crossings);
+  });
+
   it("has the alarm that was given, in the unit of the log", () => {
     const text = log("time,temperature (°C)", (time, i) => `${time},${20 + (i % 5)}`);
     const alarm = parseAlarm(">22 °C")!;

@@ -1,7 +1,7 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
 
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
-import { count, duration } from "../../../../models/base/number-format.ts";
+import { count } from "../../../../models/base/number-format.ts";
 import { joinList } from "../../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { commonFaults } from "../../../features/variations/index.ts";
@@ -17,7 +17,6 @@ import { isWithin, partsLengthUs, relativeActivity } from "./log-parts.ts";
 import { findLossyThreshold, lossyThresholdText } from "./lossy-threshold.ts";
 import { type AdviceQuestion, namesNoAlarm } from "./question.ts";
 import { armLifetime } from "./radios/lifetime.ts";
-import type { Readings } from "./readings.ts";
 import { thresholdParameter } from "./search-space.ts";
 import { selfDischargeNotes } from "./self-discharge.ts";
 import { crossValidatedMisses, MIN_ALARMS } from "./thresholds.ts";
@@ -47,7 +46,6 @@ export function adviceHints(advice: AdviceResult): readonly string[] {
     ...seedNotes(advice),
     ...relayNotes(question),
     ...reachNotes(advice),
-    ...delayNotes(readings),
     ...filteringNotes(advice),
     ...coverageNotes(advice),
     ...sensitivityNotes(advice, true),
@@ -96,18 +94,6 @@ export function noFaultsNote({ broken, missing, isInterim, study }: AdviceResult
   if (!isLong) return ["Faults: none was simulated; that needs a log of more than two hours."];
   const why = broken === undefined ? "no time was left to simulate any" : "none was simulated";
   return [`Faults: ${why}. \`resonance sweep scenario.yaml --faults\` simulates them.`];
-}
-
-/** Above this sampling period, the period dominates the detection delay. Our choice. */
-const LONG_PERIOD_S = 60;
-
-/** Notes that delays count from an alarm's first reading, not from its true onset. */
-export function delayNotes({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | "periodUs">): readonly string[] {
-  if (alarms.length === 0 || periodUs < LONG_PERIOD_S * 1e6) return [];
-  const period = duration(Math.round(periodUs / 1e6));
-  return [
-    `Detection delay counts from an alarm’s first reading; with one every ${period}, the true onset may be that much earlier.`,
-  ];
 }
 
 /** Activity ratio beyond which projected lifetimes are biased. Our choice. */

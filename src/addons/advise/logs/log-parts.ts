@@ -87,7 +87,7 @@ export function relativeActivity(parts: LogParts, { series, durationUs }: Readin
   let all = 0;
   let within = 0;
   for (const readings of series) {
-    for (const i of reportedIndices(readings, delta)) {
+    for (const i of reportedIndices(readings, { deadband: delta })) {
       all++;
       if (isWithin(parts, readings.timesUs[i])) within++;
     }

@@ -1,18 +1,15 @@
 /** The problem to solve for a log: its network and the settings that protocols can tune. */
 
-import { STEPS_FOR_EQUAL } from "../../../../models/base/encoder.ts";
-import { coveringRange, summariseRecordings } from "../../../../models/sensor/reading-summary.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
 import { countMultiHopNodes } from "../../../run/setup/connectivity.ts";
 import { buildSensor } from "../../../run/setup/sensor.ts";
 import { SetupError } from "../../../run/setup/setup-error.ts";
-import { dimensionsFor } from "../../../scenario/defaults/deadband-threshold.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import { boardName } from "./assumptions.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
+import { levelFilters } from "./level-filter.ts";
 import {
   applyPowerPlan,
   choosePowerPlan,
@@ -23,7 +20,7 @@ import {
   topologyScenario,
 } from "./power-plan.ts";
 import { keepFeasible } from "./radios/feasibility.ts";
-import { loadReadings, type Readings } from "./readings.ts";
+import { loadReadings } from "./readings.ts";
 import { buildSearchSpace } from "./search-space.ts";
 import { analyzeTexts, type LogAnalysis } from "./text-question.ts";
 import { holdoutStartUs, signalStats } from "./thresholds.ts";
@@ -58,8 +55,6 @@ export interface AdviceQuestion extends LogAnalysis {
 export const SEARCH_SEED = "first look";
 /** The default for texts; it needs no download. */
 const TEXT_ENCODER = { kind: "letter-grams" };
-/** The encoder's default size, and its largest. */
-const DIMENSIONS = { usual: 384, max: 65_536 };
 
 /**
  * Validates the scenario and analyses the log.
@@ -119,15 +114,11 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const readings = loadReadings(opened, request);
   const signal = signalStats(readings);
   const holdoutFromUs = holdoutStartUs(readings);
-  const range = coveringRange([summariseRecordings(readings.series.map(({ values }) => values))]);
-  const dimensions = resolvingDimensions(readings, range);
   const { protocols, choices } = buildSearchSpace(readings, {
-    ...{ signal, mayMiss, sensorUnit, range, dimensions },
+    ...{ signal, mayMiss, sensorUnit, levelFilterFor: levelFilters(world, sensorUnit, request) },
     isForTuning: (alarm) => holdoutFromUs === undefined || readings.alarms[alarm].startUs < holdoutFromUs,
   });
-  const inUnit = (value: number): SweptValue => (sensorUnit === undefined ? value : `${value} ${sensorUnit}`);
-  const ranged = { kind: "level-hdc", range: range.map(inUnit), dimensions };
-  const ranked = { ...world, encoder: ranged, verdict: rankingSettings(mayMiss) };
+  const ranked = { ...world, verdict: rankingSettings(mayMiss) };
   return { ...common, world: ranked, protocols, choices: [power.radio, ...choices], readings, signal, holdoutFromUs };
 }
 
@@ -150,10 +141,4 @@ function openDraft(world: FreeSettings, request: Request): OpenedScenario {
 /** The scenario's node count, or else the number of sensors in its log. */
 function nodeCount({ scenario: { settings }, text }: OpenedScenario): number {
   return settings.nodes.count ?? buildSensor(settings.sensor, text).nodeNames?.length ?? 1;
-}
-
-/** The encoder's usual size, or more if a filter at the smallest tolerance needs that. */
-function resolvingDimensions({ series }: Readings, [low, high]: readonly [number, number]): number {
-  const deadband = Math.min(...series.map(({ tolerance = high - low }) => tolerance));
-  return Math.min(DIMENSIONS.max, Math.max(DIMENSIONS.usual, dimensionsFor({ deadband, low, high }, STEPS_FOR_EQUAL)));
 }

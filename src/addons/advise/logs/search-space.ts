@@ -1,9 +1,11 @@
 /** The protocols tried on a log of readings, and their tunable settings. */
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
+import { levelThreshold } from "./level-filter.ts";
 import type { Readings } from "./readings.ts";
 import {
   type AlarmFilter,
+  type ReadingFilter,
   type SignalStats,
   safeThresholds,
   type ThresholdTrial,
@@ -47,9 +49,8 @@ interface SpaceOptions {
   /** Selects the alarms used to tune thresholds. */
   readonly isForTuning: AlarmFilter;
   readonly sensorUnit: string | undefined;
-  /** The encoder's range. */
-  readonly range: readonly [low: number, high: number];
-  readonly dimensions: number;
+  /** Resonance's filter for a threshold. */
+  readonly levelFilterFor: (delta: number) => ReadingFilter | undefined;
 }
 
 /** Longest batching delay, equal to Zigbee2MQTT's maximum reporting interval. Alarms are sent at once. */
@@ -76,7 +77,7 @@ export function otherParameters(protocols: readonly string[], periodUs = 0): rea
 const DEADBANDS = ["mqtt-deadband", "mqtt-sn", "coap", "deadband", "prediction"];
 
 export function buildSearchSpace(readings: Readings, options: SpaceOptions): AdviceSpace {
-  const { signal, mayMiss, isForTuning, sensorUnit, range, dimensions } = options;
+  const { signal, mayMiss, isForTuning, sensorUnit, levelFilterFor } = options;
   const parameterOf = (path: string, trials: readonly ThresholdTrial[], toValue: (delta: number) => SweptValue) => {
     const deltas = safeThresholds(trials, signal, mayMiss, isForTuning).map(({ delta }) => delta);
     return { path, values: deltas.map(toValue), deltas, toValue, trials };
@@ -85,11 +86,9 @@ export function buildSearchSpace(readings: Readings, options: SpaceOptions): Adv
   const inUnit = (delta: number) => (sensorUnit === undefined ? delta : `${delta} ${sensorUnit}`);
   const deadbands = DEADBANDS.map((name) => parameterOf(`protocols.${name}.delta`, exactTrials, inUnit));
   // Resonance reports the nearest encoder level (`models/encoder/level-hdc.ts`), so the same threshold detects less than a deadband does.
-  const [low, high] = range;
-  const step = (high - low) / (dimensions / 2);
-  const quantizedTrials = tryThresholds(readings, signal, (reading) => low + Math.round((reading - low) / step) * step);
-  const toShare = (delta: number) => Number((delta / (high - low)).toPrecision(3));
-  const resonanceThreshold = parameterOf("protocols.resonance.threshold", quantizedTrials, toShare);
+  const quantizedTrials = tryThresholds(readings, signal, levelFilterFor);
+  const toThreshold = (delta: number) => levelThreshold(delta, sensorUnit);
+  const resonanceThreshold = parameterOf("protocols.resonance.threshold", quantizedTrials, toThreshold);
   const [delta] = deadbands[0].values;
   const protocols = {
     mqtt: {},

@@ -3,6 +3,7 @@
  * lossless delivery.
  */
 
+import { exceedsDeadband } from "../../../../models/base/encoder.ts";
 import { sumBy } from "../../../../models/base/sums.ts";
 import { type AlarmRule, EstimateAlarms } from "../../../run/estimates/alarm-intervals.ts";
 import { detectEvents } from "../../../run/estimates/detection.ts";
@@ -18,8 +19,12 @@ export interface ThresholdTrial {
   readonly detected: readonly boolean[];
 }
 
-/** Maps a reading to the value reported: itself, or the nearest encoder level. */
-type Quantizer = (reading: number) => number;
+/** How a protocol applies a threshold. */
+export interface ReadingFilter {
+  readonly deadband: number;
+  /** Maps a reading to the value reported, if that is the nearest level of an encoder. */
+  readonly quantize?: (reading: number) => number;
+}
 
 /** Selects alarms of the log by index. */
 export type AlarmFilter = (alarm: number) => boolean;
@@ -42,20 +47,26 @@ export function signalStats({ series }: Pick<Readings, "series">): SignalStats {
   return { ...stepStats(series), alarmMargin: Math.min(Number.POSITIVE_INFINITY, ...margins) };
 }
 
-/** Evaluates all thresholds from below the sensor's resolution up to the log's span, finest first. */
+/**
+ * Evaluates all thresholds from below the sensor's resolution up to the log's span, finest first.
+ * @param filterFor gives `undefined` for a threshold that the protocol cannot have
+ */
 export function tryThresholds(
   readings: Readings,
   { resolution }: SignalStats,
-  quantize: Quantizer = (reading) => reading,
+  filterFor: (delta: number) => ReadingFilter | undefined = (deadband) => ({ deadband }),
 ): readonly ThresholdTrial[] {
   const { min: low, max: high } = findValueRange(readings.series.map(({ values }) => values));
   const trials: ThresholdTrial[] = [];
+  let isFirst = true;
   for (let power = Math.floor(Math.log10(resolution / 4)); ; power++) {
     for (const step of STEPS) {
       const delta = Number(`${step}e${power}`);
       if (!(delta >= resolution / 4)) continue;
-      if (trials.length > 0 && delta >= high - low) return trials;
-      trials.push(tryThreshold(readings, delta, quantize));
+      if (!isFirst && delta >= high - low) return trials;
+      isFirst = false;
+      const filter = filterFor(delta);
+      if (filter !== undefined) trials.push({ delta, ...tryFilter(readings, filter) });
     }
   }
 }
@@ -119,15 +130,15 @@ function stepStats(series: readonly ReadingSeries[]): Pick<SignalStats, "resolut
   return count === 0 ? { resolution: 1, noise: 1 } : { resolution: at(Math.floor(count / 100)), noise: at(count >> 1) };
 }
 
-function tryThreshold({ series, graceUs, alarms }: Readings, delta: number, quantize: Quantizer): ThresholdTrial {
+function tryFilter({ series, graceUs, alarms }: Readings, filter: ReadingFilter): Omit<ThresholdTrial, "delta"> {
   let reports = 0;
   const detected: boolean[] = [];
   series.forEach((sensor, index) => {
     const { timesUs, values, alarm, tolerance } = sensor;
     const estimate = alarm && new EstimateAlarms(alarm);
-    for (const i of reportedIndices(sensor, delta, quantize)) {
+    for (const i of reportedIndices(sensor, filter)) {
       reports++;
-      estimate?.step(timesUs[i], quantize(values[i]));
+      estimate?.step(timesUs[i], filter.quantize?.(values[i]) ?? values[i]);
     }
     if (estimate === undefined) return;
     const seriesAlarms = alarms.filter((event) => event.series === index);
@@ -140,19 +151,15 @@ function tryThreshold({ series, graceUs, alarms }: Readings, delta: number, quan
     detectEvents(events, estimate.updates, { grace: graceUs, tolerance }, (event) => found.add(event));
     detected.push(...seriesAlarms.map((_, event) => found.has(event)));
   });
-  return { delta, reports, detected };
+  return { reports, detected };
 }
 
-/** Yields the indices of the readings reported at threshold `delta`. */
-export function* reportedIndices(
-  { values }: ReadingSeries,
-  delta: number,
-  quantize: Quantizer = (reading) => reading,
-): Generator<number> {
+/** Yields the indices of the readings that pass a filter. */
+export function* reportedIndices({ values }: ReadingSeries, { deadband, quantize }: ReadingFilter): Generator<number> {
   let last = Number.NaN;
   for (let i = 0; i < values.length; i++) {
-    const value = quantize(values[i]);
-    if (Math.abs(value - last) <= delta) continue;
+    const value = quantize?.(values[i]) ?? values[i];
+    if (i > 0 && !exceedsDeadband(Math.abs(value - last), deadband)) continue;
     last = value;
     yield i;
   }

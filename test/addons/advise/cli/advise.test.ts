@@ -69,7 +69,18 @@ describe("the advice for a log", () => {
   it("ends on the answer and the report's path", () => {
     const closing = stdout.split("\n\n").at(-1).trimEnd().split("\n");
     expect(closing.pop()).toContain(join(out, "report.html"));
-    expect(closing).toEqual(proseLines(advice.headline));
+    expect(closing.join(" ")).toBe(`${advice.headline} ${advice.sentences[0]}`);
+  });
+
+  it("gives the delay of the slowest alarm, which includes the minute between two readings", () => {
+    expect(stdout).toMatch(/^ *alarm delay +6\d(\.\d)? s/m);
+    expect(advice.sentences[0]).toMatch(/ 6\d(\.\d)? s \(node-\d\)/);
+  });
+
+  it("leaves Resonance's encoder to the scenario's rules", () => {
+    const checked = checkScenario({ file: join(out, "scenario.yaml"), seed: undefined, set: [] });
+    const derived = checked.ok && checked.scenario.derived.map(({ path }) => path);
+    expect(derived).toEqual(expect.arrayContaining(["encoder.range", "protocols.resonance.encoder.dimensions"]));
   });
 
   it("reports that neither of the two alarms is missed", () => {
@@ -156,7 +167,7 @@ it("asks about a column for each node, whatever --nodes and the headings suggest
   const rows = Array.from({ length: 9 }, (_, i) => `2026-03-01 10:0${i},2${i}.1,2${i}.2,2${i}.3`);
   const log = temporary.write("rooms.csv", ["time,room 1,room 2,room 3", ...rows].join("\n"));
   // An unknown board ends it before anything is simulated.
-  const words = ["advise", log, "--nodes", "3", "--board", "abacus", "--out", temporary.folder];
+  const words = ["advise", log, "--nodes", "3", "--board", "abacus", "--out", join(temporary.folder, "rooms")];
   expect(await called(...words)).toMatchObject({
     code: 2,
     stderr: expect.stringMatching(/--value all.*--board abacus.*--value COLUMN/s),

@@ -119,7 +119,8 @@ it("lists only the start of a long run, as a detail", () => {
 
 it("is the same in a run's folder, on its page, and in explain, which selects by node and time", async () => {
   const out = join(temporary.folder, "out");
-  const { first } = JSON.parse((await called("run", file, "--out", out, "--json")).stdout).protocols.resonance.texts;
+  const { stdout } = await called("run", file, "--out", out, "--with-log", "--json");
+  const { first } = JSON.parse(stdout).protocols.resonance.texts;
   expect(readFileSync(join(out, "report.html"), "utf8")).toMatch(/<th scope="row">&(lt|#60);b&(gt|#62);30 degrees/);
   expect((await called("explain", out)).stdout).toMatch(/<b>30 degrees .* 0\.134/);
   const listed = async (...flags: string[]) =>

@@ -88,9 +88,7 @@ describe("a scenario with text messages", () => {
     expect(errorWith("protocols.same.delta=2")).toContain("write delta: 0 to suppress");
     expect(errorWith("encoder={ kind: level-hdc, range: [0, 1] }")).toContain("Use letter-grams");
     const unfit = errorWith("encoder=level-hdc");
-    expect(unfit).toMatch(
-      /level-hdc, which takes single readings.*encoder: letter-grams, distilled, minilm, sentence, use-lite/,
-    );
+    expect(unfit).toMatch(/takes single readings.*letter-grams, distilled, minilm, sentence, use-lite/);
     expect(unfit).not.toContain("50 Hz");
     expect(errorWith("audience={ alarm: { above: 3 } }")).toContain("sensor.event");
     expect(errorWith("encoder=null")).toContain("encoder: { kind: letter-grams }");

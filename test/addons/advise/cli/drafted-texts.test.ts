@@ -93,7 +93,7 @@ it("drafts a threshold that tells long alarms apart by one word", async () => {
 it("offers the alarms' names beside a reading, and then their state", async () => {
   const rows = Array.from(
     { length: 9 },
-    (_, at) => `2026-03-02 08:0${at}:00,NIVEL_ALTO,${at % 3 ? "SUBE" : "BAJA"},1${at}.5`,
+    (_, at) => `2026-03-02 08:0${at}:00,NIVEL_${at < 6 ? "ALTO" : "BAJO"},${at % 3 ? "SUBE" : "BAJA"},1${at}.5`,
   );
   const log = temporary.write("tank.csv", ["time,TipoAlarma,Fase,Valor", ...rows].join("\n"));
   const offered = async (flag: string, ...flags: string[]) =>

@@ -57,9 +57,12 @@ describe.skipIf(!isThere)(`real-world logs ${HERE}`, () => {
     }
     if (refusalIsFine && logs.length !== 1) return;
     // The meant columns must be among those offered.
-    const isMeant = (one: LogSummary) => one.first.value === first?.value && one.first.node === (first.node ?? null);
+    // A column with a single name is not offered.
+    const isUnnamed = logs.every(({ node }) => node === null);
+    const soleName = isUnnamed && first?.node === last?.node ? (first?.node ?? null) : null;
+    const isMeant = (one: LogSummary) =>
+      one.first.value === first?.value && (one.first.node ?? soleName) === (first.node ?? null);
     const log = logs.find(isMeant) ?? logs[0];
-    const soleName = logs.length === 1 && first?.node === last?.node ? (first?.node ?? null) : null;
     expect(log.rows).toBe(rows);
     if (spanS !== undefined) expect(log.spanS).toBe(spanS);
     for (const [found, reference] of [
@@ -67,7 +70,6 @@ describe.skipIf(!isThere)(`real-world logs ${HERE}`, () => {
       [log.last, last],
     ] as const) {
       if (reference === undefined) continue;
-      // A column with a single name is not read unasked.
       expect([found.value, found.node ?? soleName]).toEqual([reference.value, reference.node ?? null]);
       expect(Math.abs(Date.parse(found.time) - Date.parse(reference.time))).toBeLessThan(200);
     }

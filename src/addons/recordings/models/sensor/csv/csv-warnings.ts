@@ -224,7 +224,8 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
     );
   const { periodUs, duplicates, isClockCoarse } = recordings;
   const leastCount = BURSTY_SHARE * rows.values.length;
-  const areAtOnce = !isClockCoarse && duplicates.count >= leastCount && rows.likelyNodeColumn === undefined;
+  const areAtOnce =
+    !isClockCoarse && duplicates.count >= Math.max(2, leastCount) && rows.likelyNodeColumn === undefined;
   if (areAtOnce || (gaps.lines.count >= leastCount && gaps.longestUs > BURSTY_RATIO * periodUs)) {
     const text = `${fileName}: the rows come in bursts, ${areAtOnce ? "with equal times" : `${seconds(periodUs)} apart`}. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
     diagnostics.push(diagnose("log-reading", text, { level: "warning", values: { file: fileName } }));

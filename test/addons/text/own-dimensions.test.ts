@@ -4,9 +4,10 @@ import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 const SITE = `title: Hall
 duration: 10 min
 nodes: { count: 4, placement: { kind: random, width: 10 m, height: 10 m } }
+radio: { kind: ieee802154, listening: always-on }
 sensor: { kind: vibration }
 encoder: use-lite
-protocols: { resonance: { encoder: { dimensions: 64 } } }
+protocols: { resonance: { threshold: 0.35, encoder: { dimensions: 64 } } }
 `;
 
 it("a protocol cannot resize a sentence encoder", () => {

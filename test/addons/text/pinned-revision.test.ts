@@ -12,7 +12,7 @@ it("the defaults that --only writes out do not count as unused beside a model's 
   const file = join(root, FILE);
   const { scenario } = parseScenario(read(FILE), { file });
   const unused = (...more: string[]) => {
-    const set = [...selectionOverrides(scenario, scenario.readable, file), ...more];
+    const set = [...selectionOverrides(scenario, file), ...more];
     return findUnusedSettings([openScenario({ file, set, seed: undefined }).scenario]).map(({ path }) => path);
   };
   expect(unused()).toEqual([]);

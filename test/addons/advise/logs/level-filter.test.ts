@@ -20,6 +20,7 @@ const world = {
   title: "Steps",
   sensor: { kind: "csv", file: log },
   nodes: { count: 1, bootSpread: "0 s", clockDrift: "0 ppm" },
+  topology: { kind: "line" },
   reporting: { silence: "off" },
 };
 const filterFor = levelFilters(world, undefined, { file: log, seed: undefined, set: [] });
@@ -27,8 +28,8 @@ const filterFor = levelFilters(world, undefined, { file: log, seed: undefined, s
 it.each([0.1, 0.5, 2])("passes as many readings at a threshold of %s as a simulated node sends", async (delta) => {
   const protocols = { resonance: { threshold: levelThreshold(delta), route: "tree" } };
   const file = temporary.write("steps.yaml", JSON.stringify({ ...world, protocols }));
-  const { stdout, stderr } = await called("run", file, "--json");
-  const { metrics } = JSON.parse(stdout || stderr).protocols.resonance;
+  const { stdout } = await called("run", file, "--json");
+  const { metrics } = JSON.parse(stdout).protocols.resonance;
   expect([...reportedIndices(logOf(VALUES).series[0], filterFor(delta))]).toHaveLength(metrics.updates);
 });
 

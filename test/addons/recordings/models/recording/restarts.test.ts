@@ -1,27 +1,34 @@
 /** Elapsed time that resets when the logger restarts. */
 
 import { describe, expect, it } from "vitest";
+import { toLogText } from "../../../../../models/data/table/sample.ts";
+import { detectAnyLog } from "../../../../../src/addons/importers/log/detect-log.ts";
+import { diagnoseRows } from "../../../../../src/addons/importers/log/log-summary.ts";
 import { joinRestarts } from "../../../../../src/addons/recordings/models/recording/recording.ts";
 import { understood } from "../../../importers/log/support.ts";
 
 // Uptimes in seconds, 60 s apart: each argument is the number of rows between two restarts.
 const times = (...runs) => runs.flatMap((length) => Array.from({ length }, (_, i) => i * 60));
-const logged = (seconds, name = "uptime_s") =>
-  understood([`${name},temp`, ...seconds.map((s, i) => `${s},${20 + (i % 5)}`)].join("\n"));
+const tableOf = (seconds, name = "uptime_s") =>
+  [`${name},temp`, ...seconds.map((s, i) => `${s},${20 + (i % 5)}`)].join("\n");
+const logged = (seconds, name?: string) => understood(tableOf(seconds, name));
+const resetLines = (text: string, hints = {}) =>
+  diagnoseRows(detectAnyLog(toLogText(text), "my.csv", hints)).find(({ code }) => code === "time-resets").values.lines;
 
 describe("a restart of the logger", () => {
   it("continues elapsed time one period later, with a warning", () => {
     const log = logged(times(8, 5, 9));
     expect([log.rows, log.spanS, log.periodS]).toEqual([22, 21 * 60, 60]);
-    expect(log.warnings).toContainEqual(expect.stringMatching(/resets .*lines 10 and 15\b/));
+    expect(resetLines(tableOf(times(8, 5, 9)))).toBe("lines 10 and 15");
   });
 
   it("is handled separately for each node", () => {
     const rows = times(8, 5).flatMap((s, i) => [`a,${s},${i % 5}`, `b,${s * 2},${i % 3}`]);
-    const log = understood(["node,uptime_s,temp", ...rows].join("\n"), { node: "node" });
+    const text = ["node,uptime_s,temp", ...rows].join("\n");
+    const log = understood(text, { node: "node" });
     // Node b has 13 rows, 120 s apart.
     expect([log.nodes, log.spanS]).toEqual([["a", "b"], 12 * 120]);
-    expect(log.warnings).toContainEqual(expect.stringMatching(/resets .*lines 18–19,/));
+    expect(resetLines(text, { node: "node" })).toBe("lines 18–19");
   });
 
   it("is not inferred from a single late row or from absolute timestamps", () => {

@@ -79,6 +79,17 @@ describe.each(SWEEPS)("$name of $version", ({ name, version, charts, unpack }) =
   });
 });
 
+it("a sweep whose scenario leaves a question open is explained and run again without an answer", async () => {
+  const folder = SWEEPS.find(({ name, version }) => name === "sweeps/secured" && version === "0.16.0")!.unpack();
+  expect((await called("validate", join(folder, "scenario.yaml"))).stderr).toContain("radio.listening");
+  const [{ cell, seed }] = csvRows(readFileSync(`${folder}.csv`, "utf8"));
+  for (const words of [["explain"], ["run", "--cell", cell, "--seed", seed]]) {
+    const { code, stderr } = await called(words[0], folder, ...words.slice(1), "--json");
+    // 1 says that a digest differs from the stored one.
+    expect([0, 1], stderr).toContain(code);
+  }
+});
+
 it.each([
   ["is damaged", (bytes: Buffer) => bytes.subarray(0, 500)],
   ["cannot be drawn", (bytes: Buffer) => gzipSync(gunzipSync(bytes).toString().replace('"timeline":', '"other":'))],

@@ -84,6 +84,18 @@ describe("resume --fresh", () => {
     expect(older.stdout).toContain("Changed from 40 min on: protocols.resonance.threshold.");
   });
 
+  it("asks no question that the stored scenario leaves open, but keeps the stored settings", async () => {
+    cpSync(join(FIXTURES, "saved"), join(temporary.folder, "open"), { recursive: true });
+    const manifest = documentIn("open/manifest.json");
+    manifest.overrides.push("radio.listening=null");
+    temporary.write("open/manifest.json", JSON.stringify(manifest));
+    const { code, stderr } = await resume("./open", "--fresh", "--json", "--out", "./unasked");
+    expect(code, stderr).toBe(0);
+    expect(stderr).toMatch(/defaults.* 0\.1\.0/);
+    const { radio, protocols } = settingsIn("open/resolved.yaml");
+    expect(settingsIn("unasked/resolved.yaml")).toMatchObject({ radio, protocols });
+  });
+
   it("warns that old defaults are kept if a checkpoint cannot distinguish them from explicit settings", async () => {
     const { code, stderr } = await resume("./forked", "--fresh", "--json", "--out", "./fork");
     expect(code).toBe(0);

@@ -55,16 +55,22 @@ function checkVersion(file: string, version: string): void {
   );
 }
 
-/** Uses the original scenario if available, so that this version's defaults replace older ones. */
+/**
+ * Uses the original scenario if available, so that this version's defaults replace older ones. If this version refuses it, as for an
+ * open question, the stored settings hold: nobody can edit the folder's copy.
+ */
 function restartRun(file: string, run: ResumedRun): ResumedRun {
   const { checkpoint, parts } = run;
   const original = originalScenario(file, checkpoint);
-  if (original === undefined) {
+  if (!original?.ok) {
     if (checkpoint.version === VERSION) return run;
-    const note = `Settings omitted from the scenario keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
+    const reason =
+      original === undefined
+        ? `${file} does not distinguish them from explicit settings`
+        : `version ${VERSION} does not accept the scenario as it was written`;
+    const note = `Settings omitted from the scenario keep the defaults of resonance-sim ${checkpoint.version}: ${reason}.`;
     return { ...run, notes: [note] };
   }
-  if (!original.ok) throw new InputError(...problemLines(original.problems));
   const scenario = stringify(original.scenario.readable);
   const request = { ...parts[0].request, set: [] };
   return {

@@ -6,6 +6,8 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
+import { CUSTOM_FAMILIES } from "../../../../sim/protocol/custom/custom-kind.ts";
+import { scaffoldProject } from "../../../../src/platform/node/user-modules/scaffold-project.ts";
 import { read, root } from "../../../../src/tools/project.ts";
 import { calledIn } from "../../../cli/call.ts";
 import { CODEC_FILTER, projects, SCENARIO } from "./project.ts";
@@ -39,6 +41,15 @@ describe("resonance new", () => {
       symlinkSync(join(root, "node_modules", name), join(cwd, "node_modules", name), "junction");
     return cwd;
   }
+
+  // The firmware needs a compiler, and is tested with it.
+  it.each(CUSTOM_FAMILIES)("writes a %s whose scenario asks nothing, and runs without a warning", async (family) => {
+    const folder = project();
+    scaffoldProject(family, join(folder, "mine"));
+    const { code, stdout, stderr } = await calledIn(folder, "run", "./mine/mine.yaml", "--json");
+    expect(code, stderr).toBe(0);
+    expect(JSON.parse(stdout).warnings).toEqual([]);
+  });
 
   it("writes rules whose types and tests work", async () => {
     const cwd = await createProject("rules");

@@ -202,6 +202,10 @@ describe.skipIf(!hasClang)(titled("the example"), () => {
     expect(transmissions).toBeGreaterThanOrEqual(8);
   });
 
+  it("runs its scenario as shipped without a warning", async () => {
+    expect(JSON.parse((await resonance("run", "./sound/sound.yaml")).stdout).warnings).toEqual([]);
+  });
+
   it("has the same digest whether or not it is checked, and another with another setting", async () => {
     write("sound.yaml", JSON.stringify(scenarioFor("sound", {}, { duration: "2 min" })));
     const digests = [];

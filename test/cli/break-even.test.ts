@@ -16,7 +16,7 @@ battery: { kind: linear, capacity: 0.001 mAh }
 sensor: { kind: vibration, every: 10 s }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: sink
-protocols: { resonance: }
+protocols: { resonance: { threshold: 0.35 } }
 `;
 
 let temporary: Temporary;

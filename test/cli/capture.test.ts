@@ -14,14 +14,14 @@ seed: a
 duration: 1 min
 nodes: { count: 3 }
 topology: { kind: line }
-radio: { kind: ieee802154 }
+radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 10 s }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 protocols:
   a: { kind: mqtt, port: 4000 }
   b: { kind: coap }
   c: { kind: mqtt-sn }
-  d: { kind: resonance, framing: v-frame }
+  d: { kind: resonance, threshold: 0.35, framing: v-frame }
 `;
 const FILES = ["a.pcapng", "b.pcapng", "c.pcapng", "d.pcapng", "resonance.lua", "wireshark.json"];
 

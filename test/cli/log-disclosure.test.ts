@@ -32,18 +32,10 @@ describe.each(["run", "sweep"])("%s", (verb) => {
     const { code, stderr } = await called(verb, file, "--out", folder);
     expect(code, stderr).toBe(0);
     const copies = ["inputs/log.csv"].filter((path) => existsSync(join(folder, path)));
-    const quotesTexts = readFileSync(join(folder, "report.html"), "utf8").includes(ALARM);
     expect(copies.length > 0).toBe(name !== "generated");
-    if (name === "alarms") expect(quotesTexts).toBe(true);
+    expect(readFileSync(join(folder, "report.html"), "utf8")).not.toContain(ALARM);
     const said = stderr.split("\n").filter((line) => line.includes("your log"));
-    expect(said).toEqual(disclosureLines({ copies, quotesTexts }));
+    expect(said).toEqual(disclosureLines(copies));
+    expect(said).toHaveLength(copies.length);
   });
-});
-
-it("has one line for each combination of a copy and quotes, and none without both", () => {
-  const lines = [[], ["inputs/log.csv"]].flatMap((copies) =>
-    [false, true].flatMap((quotesTexts) => disclosureLines({ copies, quotesTexts })),
-  );
-  expect(new Set(lines).size).toBe(3);
-  expect(disclosureLines({ copies: [], quotesTexts: false })).toEqual([]);
 });

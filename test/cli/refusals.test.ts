@@ -15,7 +15,7 @@ const VALID = {
   topology: { kind: "line" },
   sensor: { kind: "vibration" },
   encoder,
-  protocols: { resonance: null },
+  protocols: { resonance: { threshold: 0.35 } },
 };
 
 temporary.write("log.csv", "time,v\n0,1\n1,2\n");

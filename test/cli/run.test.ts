@@ -66,10 +66,10 @@ describe("run", () => {
   it("--only leaves a refusal as it is", async () => {
     const text = `duration: 1 min
 nodes: { count: 3, placement: { kind: grid, spacing: 5 m } }
-radio: ieee802154
+radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: episodes, every: 5 s, baseline: 50, noise: 5, episode: { every: 2 min, lasts: 30 s, magnitude: [15, 25] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20, 80] }
-protocols: { mqtt: , resonance: { alignment: { encoders: 3, with: gateway } } }`;
+protocols: { mqtt: , resonance: { threshold: 0.35, alignment: { encoders: 3, with: gateway } } }`;
     const words = [
       "run",
       temporary.write("refused.yaml", text),

@@ -63,7 +63,7 @@ describe.skipIf(redisServer === undefined)("a sweep on a queue equals the local 
 
   it("with find", async () => {
     const question = "verdict: { require: [overallNrmse <= 0.05] }\nfind: { sensor.every: [5 s, 60 s] }";
-    await compareWithLocal(`${SITE}sensor: { kind: vibration }\nprotocols: [send-all]\n${question}`);
+    await compareWithLocal(`${SITE}warmup: 0 s\nsensor: { kind: vibration }\nprotocols: [send-all]\n${question}`);
   });
 
   it("with a module that throws", async () => {

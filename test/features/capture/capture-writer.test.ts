@@ -26,23 +26,26 @@ const GRAPH = "nodes: { count: 3 }\ntopology: { kind: line }";
 const SLEEPY = wpan("listening: always-on, leaves: sleepy-leaf");
 const MESH = lora("preset: ShortFast, retries: 1");
 
+// JSON needs fragments, and shows whether a payload is readable.
+const [MQTT_JSON, COAP_JSON] = ["mqtt", "coap"].map((kind) => `${kind}: { payload: json }`);
+
 /** Name → network, protocol and selection. */
 const CASES = {
-  mqtt: [wpan(), "mqtt"],
-  coap: [SLEEPY, "coap"],
+  mqtt: [wpan(), MQTT_JSON],
+  coap: [SLEEPY, COAP_JSON],
   strobes: [wpan("listening: { kind: lpl, interval: 31 ms }"), "mqtt"],
   rpl: [`${wpan()}\nrouting: rpl`, "coap"],
-  secured: [`${SLEEPY}\nsecurity: link`, "coap"],
-  tls: [`${wpan()}\nsecurity: tls`, "mqtt"],
-  dtls: [`${wpan()}\nsecurity: tls`, "coap"],
+  secured: [`${SLEEPY}\nsecurity: link`, COAP_JSON],
+  tls: [`${wpan()}\nsecurity: tls`, MQTT_JSON],
+  dtls: [`${wpan()}\nsecurity: tls`, COAP_JSON],
   babble: [`${wpan()}\nfaults: [{ kind: babbling, who: [node-1], at: 10 s, for: 5 s, interval: 1 s }]`, "send-all"],
   lorawan: [lora("preset: DR5"), "lorawan: { confirmed: true }"],
   ...(hasKind("meshtastic") && { meshtastic: [MESH, "meshtastic"], meshcore: [MESH, "meshcore"] }),
-  loraIp: [MESH, "coap"],
-  loraSecured: [`${MESH}\nsecurity: link\nrouting: rpl`, "coap"],
+  loraIp: [MESH, COAP_JSON],
+  loraSecured: [`${MESH}\nsecurity: link\nrouting: rpl`, COAP_JSON],
   graph: [GRAPH, "mqtt"],
   graphSecured: [`${GRAPH}\nsecurity: link`, "coap"],
-  graphTls: [`${GRAPH}\nsecurity: tls`, "mqtt"],
+  graphTls: [`${GRAPH}\nsecurity: tls`, MQTT_JSON],
   wifi: [WIFI, "mqtt"],
   espNow: [WIFI, "send-all"],
   ble: [`${line("3 m")}\nradio: ble`, "send-all"],

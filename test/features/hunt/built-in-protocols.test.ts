@@ -38,7 +38,9 @@ describe("the scenarios in scenarios/hunt", () => {
 
 it.each(readdirSync(REGRESSIONS))("the defect or false alarm in %s stays fixed", (file) => {
   const path = resolve(REGRESSIONS, file);
-  const { failures, coverage } = judgeTrial(parse(readFileSync(path, "utf8")), { file: path, set: [] });
+  // A trial reaches its defect only as it was found, so nothing is derived for it.
+  const trial = { ...parse(readFileSync(path, "utf8")), resolved: true };
+  const { failures, coverage } = judgeTrial(trial, { file: path, set: [] });
   expect(failures).toEqual([]);
   expect(coverage.deliveries).toBeGreaterThan(0);
 });

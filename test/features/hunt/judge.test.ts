@@ -75,6 +75,7 @@ const trialOf = (bug, changes = {}) => ({
   duration: "7 min",
   nodes: { count: 3 },
   topology: "line",
+  routing: "known",
   sensor: { kind: "vibration", every: "20 s" },
   protocols: { p: { from: "./flood.ts", bug } },
   faults: [JAM],

@@ -16,6 +16,7 @@ const TRIAL = {
   duration: "20 min",
   nodes: { count: 8 },
   topology: { kind: "line" },
+  routing: "known",
   sensor: { kind: "vibration", every: "30 s" },
   reporting: { silence: "1 min" },
   protocols: { mqtt: { qos: 2 } },

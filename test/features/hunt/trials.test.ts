@@ -133,7 +133,7 @@ describe("trials", () => {
 
   it("include the scenario's own faults in some, and keep the nodes that it names", () => {
     const own = { who: "node-7", every: "1 min", for: "5 s" };
-    const { trials, refused } = draw({ faults: [own] }, { count: 12 });
+    const { trials, refused } = draw({ faults: [own], routing: "known" }, { count: 12 });
     expect(distinct(trials.map((trial) => trial.faults?.[0].every === own.every))).toEqual([false, true]);
     expect(Math.min(...trials.map(({ nodes }) => nodes.count))).toBe(7);
     expect(refused()).toBe(0);
@@ -154,7 +154,7 @@ describe("trials", () => {
     );
   });
 
-  const placed = (placement, count = 30) => ({ topology: undefined, nodes: { count, placement } });
+  const placed = (placement, count = 30) => ({ topology: undefined, nodes: { count, placement }, radio: { listening: "lpl" } });
   it.each([
     ["a grid with long rows", { topology: { kind: "grid", columns: 10 } }],
     ["a regular graph", { topology: { kind: "random-regular", degree: 3 }, nodes: { count: 29 } }],

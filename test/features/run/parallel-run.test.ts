@@ -23,7 +23,7 @@ writeFileSync(
 duration: 20 min
 warmup: 2 min
 nodes: { count: 16, board: nrf52840, placement: { kind: grid, spacing: 25 m } }
-radio: { kind: ieee802154 }
+radio: { kind: ieee802154, listening: lpl }
 channel: { loss: { kind: gilbert-elliott, rate: 30 %, burst: 5 s } }
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 10 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }

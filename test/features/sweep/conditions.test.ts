@@ -144,7 +144,7 @@ describe("without tune", () => {
     it("a failed relay is tested only if the scenario says how routes are found", async () => {
       const also = "verdict.also={ lost: { faults: [{ who: main-relay, at: 1 min }] } }";
       const outcomesWith = async (...set) =>
-        (await study("routes", [also, ...set], line(nodes()))).conditions[0].outcomes;
+        (await study("routes", [also, ...set], line(`${nodes()}, radio: { listening: lpl }`))).conditions[0].outcomes;
       expect(await outcomesWith()).toEqual([]);
       expect(await outcomesWith("routing=known")).toMatchObject([{ status: "missed" }]);
     });

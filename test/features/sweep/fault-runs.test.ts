@@ -109,7 +109,7 @@ it.each(["2", "[hall, yard]"])("a sweep pairs runs with and without faults by se
 });
 
 it("a sweep injects faults with each protocol's best radio settings", async () => {
-  const radio = "radio: { kind: ieee802154 }";
+  const radio = "radio: { kind: ieee802154, listening: lpl }";
   const file = writeScenario(
     "radios.yaml",
     SCENARIO.replace(/^topology.*$/m, radio).replace(
@@ -149,7 +149,7 @@ it("a sweep injects faults with each protocol's best radio settings", async () =
 });
 
 it("a relay that the scenario has lost is measured against the intact network, in a run and in a sweep", async () => {
-  const file = writeScenario("lost.yaml", SCENARIO);
+  const file = writeScenario("lost.yaml", `${SCENARIO}routing: known`);
   const relayHarms = async (faults) => {
     const request = { file, seed: undefined, set: [`faults=${faults}`, "protocols.mqtt=null"], seeds: undefined };
     const folder = join(temporary.folder, "lost");

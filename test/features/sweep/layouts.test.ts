@@ -16,6 +16,7 @@ channel: { pathLoss: { shadowing: 0 dB } }
 battery: cr2032
 routing: known
 traffic: { kind: periodic, every: 1 min, size: 20 B }
+radio: { listening: lpl }
 protocols: [send-all]
 repeat: { seeds: 3 }
 `;

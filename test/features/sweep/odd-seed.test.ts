@@ -20,6 +20,7 @@ const SITE = `duration: 10 min
 warmup: 5 min
 nodes: { count: 1, placement: { kind: line, spacing: 10 m } }
 traffic: { kind: poisson, every: 3 min, size: 20 B }
+radio: { listening: lpl }
 protocols: { send-all: {} }
 repeat: { seeds: 6 }
 `;

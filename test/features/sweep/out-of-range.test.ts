@@ -86,27 +86,28 @@ describe("a sweep over distance", () => {
 
 const far = { count: 2, placement: { kind: "line", spacing: "200 km" } };
 const disconnected = { nodes: { count: 2 }, topology: { kind: "random-geometric", radius: 0.001 } };
+const lpl = { kind: "ieee802154", listening: "lpl" };
 const ON_ANY_RADIO = ["send-all", "resonance-por", "bluetooth-mesh"];
 const USUAL = [...ON_ANY_RADIO, "resonance", "resonance-aligned", "mqtt", "mqtt-sn", "coap", "meshtastic", "meshcore"];
 
 it.each([
-  ["IEEE 802.15.4", { nodes: far, radio: "ieee802154" }, USUAL],
+  ["IEEE 802.15.4", { nodes: far, radio: lpl }, USUAL],
   ["sleepy leaves", { nodes: { ...far, mains: "relays" }, radio: "ieee802154" }, USUAL],
   ["sleepy leaves and RPL", { nodes: { ...far, mains: "relays" }, radio: "ieee802154", routing: "rpl" }, USUAL],
   ["CSL leaves", { nodes: { ...far, mains: "relays" }, radio: { kind: "ieee802154", leaves: "csl" } }, USUAL],
-  ["RPL and TLS", { nodes: far, radio: "ieee802154", routing: "rpl", security: "tls" }, USUAL],
+  ["RPL and TLS", { nodes: far, radio: lpl, routing: "rpl", security: "tls" }, USUAL],
   ["LoRa", { nodes: { ...far, board: "rak4631" }, radio: { kind: "lora", preset: "LongFast" } }, [...USUAL, "lorawan"]],
   ["Wi-Fi", { nodes: { ...far, board: "esp32" }, radio: "wifi" }, USUAL],
   ["Bluetooth LE", { nodes: far, radio: "ble" }, ON_ANY_RADIO],
   ["disconnected links", disconnected, [...USUAL, "latent-stream"]],
-  ["disconnected radios", { ...disconnected, radio: "ieee802154" }, USUAL],
+  ["disconnected radios", { ...disconnected, radio: lpl }, USUAL],
 ])("with %s, every protocol has a PDR of 0 when out of range", async (_, network, names) => {
   const { study } = await sweep({
     title: "Out of range",
     duration: "10 min",
     sensor: { kind: "vibration", every: "60 s" },
     encoder: { kind: "level-hdc", range: ["0 Hz", "200 Hz"] },
-    protocols: Object.fromEntries(names.map((name) => [name, null])),
+    protocols: Object.fromEntries(names.map((name) => [name, name.startsWith("resonance") ? { threshold: 0.35 } : null])),
     ...network,
   });
   const expected = names.map((protocol) => ({ protocol, worlds: [{ deliveryRatio: 0, settledDeliveryRatio: 0 }] }));

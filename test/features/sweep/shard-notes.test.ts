@@ -13,6 +13,7 @@ const SITE = `duration: 20 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
 battery: cr2032
 traffic: { kind: periodic, every: 2 min, size: 8 B }
+radio: { listening: lpl }
 protocols: [mqtt-sn]
 repeat: { seeds: 2 }
 `;

@@ -25,7 +25,7 @@ const scenario = {
   warmup: "1 min",
   nodes: { count: 3 },
   topology: "line",
-  radio: "ieee802154",
+  radio: { kind: "ieee802154", listening: "lpl" },
   sensor: {
     kind: "episodes",
     every: "10 s",

@@ -27,6 +27,7 @@ warmup: 10 min
 nodes: { count: 4, placement: { kind: grid, spacing: 9.5 m, columns: 4 } }
 channel: { pathLoss: { exponent: 3, shadowing: 0 dB } }
 sensor: { kind: vibration, every: 5 min }
+radio: { listening: lpl }
 protocols:
   weak: { kind: mqtt-sn, radio: { txPower: -20 dBm } }
   strong: { kind: mqtt-sn, radio: { txPower: 8 dBm } }

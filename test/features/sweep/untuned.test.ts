@@ -22,11 +22,11 @@ const GREENHOUSE = `
 title: Greenhouse
 duration: 2 h
 nodes: { count: 4, placement: { kind: grid, spacing: 10 m } }
-radio: ieee802154
+radio: { kind: ieee802154, listening: { kind: lpl } }
 battery: cr2032
 sensor: { kind: episodes, every: 1 min, baseline: 22 °C, noise: 0.2 °C, episode: { every: 30 min, lasts: 10 min, magnitude: [3 °C, 6 °C] } }
 encoder: { kind: level-hdc, range: [10 °C, 40 °C] }
-protocols: { mqtt: , resonance: }
+protocols: { mqtt: , resonance: { threshold: 0.35 } }
 `;
 
 function sweepOf(name: string, text: string, set: readonly string[] = []) {

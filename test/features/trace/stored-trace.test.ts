@@ -23,7 +23,7 @@ import { outputOfShipped } from "../../support/scenarios.ts";
 const TYPES = { text: "VARCHAR", int32: "INTEGER", int64: "BIGINT" } as const;
 const PROTOCOLS = ["mqtt", "mqtt-compact", "mqtt-deadband", "mqtt-deadband-compact", "deadband"];
 /** Five minutes of the hall scenario with twelve nodes. */
-const SET = ["duration=5 min", "nodes.count=12"];
+const SET = ["duration=5 min", "warmup=0 s", "nodes.count=12"];
 const LIMIT = 20_000;
 
 const kept: Trace[] = [];

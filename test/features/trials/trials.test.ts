@@ -42,7 +42,7 @@ protocols: { p: { kind: send-all, route: flood, ttl: 1 } }`;
 
 const EPISODES = `duration: 30 min
 nodes: { count: 4, placement: { kind: line, spacing: 20 m } }
-radio: { kind: ieee802154 }
+radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: episodes, every: 20 s, baseline: 50 Hz, noise: 1 Hz, episode: { every: 5 min, lasts: 1 min, magnitude: [15 Hz, 20 Hz] } }
 encoder: { kind: level-hdc, dimensions: 64, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
@@ -194,12 +194,13 @@ nodes: { count: 10, placement: { kind: line, spacing: 25 m } }
 radio: { kind: ieee802154, listening: lpl }
 traffic: { kind: periodic, every: 30 s, size: 24 B }
 faults: [{ who: [node-2, node-4], at: 3 min }]
+routing: known
 protocols: [coap]`).trials!;
     expect(rowOf(trials, "routing=rpl").metrics!.deliveryRatio).toBeGreaterThan(0.9);
   });
 
   it("a panel that is too small", () => {
-    const solar = "battery={ kind: linear, capacity: 4 mAh, solar: { panel: 1 mW, latitude: 48 } }";
+    const solar = "battery={ kind: linear, capacity: 4 mAh, solar: { panel: 1 mW, latitude: 48, clearness: 50 % } }";
     const result = tried(
       EPISODES,
       solar,

@@ -11,7 +11,7 @@ afterAll(() => temporary.remove());
 
 const COMMON = `title: A site
 duration: 5 min
-radio: ieee802154
+radio: { kind: ieee802154, listening: lpl }
 traffic: { kind: periodic, every: 1 min, size: 20 B }
 protocols: [send-all, mqtt-sn]
 `;

@@ -70,7 +70,7 @@ describe("the example", () => {
   ])("replays and resumes from a folder that was moved, with %s", async (medium, nodes) => {
     const modules = FAMILIES.map((family) => [`${family}.ts`, read(`scenarios/own/my-${family}.ts`)]);
     const scenario = `{ title: All parts, seed: any, duration: 2 min, ${medium}, nodes: { count: 4, ${nodes} }, battery: ./battery.ts,
-      sensor: { from: ./sensor.ts, setPoint: 50 }, encoder: ./encoder.ts, protocols: { resonance: } }`;
+      sensor: { from: ./sensor.ts, setPoint: 50 }, encoder: ./encoder.ts, protocols: { resonance: { threshold: 0.35 } } }`;
     const [folder, elsewhere] = [project({ ...Object.fromEntries(modules), "s.yaml": scenario }), project()];
     const first = await calledIn(
       folder,

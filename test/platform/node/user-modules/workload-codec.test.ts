@@ -43,6 +43,7 @@ void on_frame(void) {
 
 const scenarioWith = (workload: string) => `title: Workloads
 duration: 10 min
+warmup: 0 s
 nodes: { count: 1, bootSpread: 0 s }
 topology: line
 reporting: { silence: off }

@@ -74,7 +74,10 @@ export const report = Command.make(
         );
         // The page of `advise` leads with its recommendation instead.
         if (!json && analysis.view.comparison !== undefined) yield* printSummaryAside(analysis.answer);
-      }
+      } else
+        yield* printToStderr(
+          "The folder has no results yet, so its interim page is unchanged, and has the log only if it had it before.",
+        );
       return yield* showPage(folder, open, json);
     }
     const files = yield* inThread("runPageJob", { folder, withPng: png, withLog });

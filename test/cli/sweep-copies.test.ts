@@ -11,7 +11,8 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { loadCopies } from "../../src/features/stored-sweep/index.ts";
+import { loadCopies, loadStoredStudy, locateOriginalScenario } from "../../src/features/stored-sweep/index.ts";
+import { readStoredCell } from "../../src/features/stored-sweep/stored-cell.ts";
 import { EXAMPLE_FILE } from "../../src/features/sweep/example-file.ts";
 import { withCopies } from "../../src/platform/node/sweep-copies.ts";
 import { SWEEPS } from "../releases/fixtures.ts";
@@ -220,4 +221,14 @@ it("a folder of another version names that version", async () => {
   const folder = SWEEPS.find(({ name, version }) => name === "sweeps/sizes" && version === "0.10.0")!.unpack();
   const [{ seed }] = JSON.parse((await calledIn(folder, "results", folder, "--format", "json")).stdout);
   expect((await calledIn(folder, "run", folder, "--cell", "0", "--seed", seed)).stderr).toContain("0.10.0");
+});
+
+// That version may have decoded the originals differently, as 0.16.0 did with Windows-1252.
+it("a folder of another version repeats a run from its copies, even if the originals are unchanged", async () => {
+  const folder = SWEEPS.find(({ name, version }) => name === "sweeps/doubted" && version === "0.16.0")!.unpack();
+  const study = await loadStoredStudy(folder);
+  expect(await locateOriginalScenario(folder, study)).toBeDefined();
+  const [{ copy }] = (await loadCopies(folder))!.files;
+  const { request } = await readStoredCell(folder, "0", study.seeds[0]);
+  expect(request.set.join("\n")).toContain(copy);
 });

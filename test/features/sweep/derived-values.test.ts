@@ -1,13 +1,18 @@
 // What a study derives once, what it derives for each cell, and what its conditions inherit.
-import { describe, expect, it } from "vitest";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
 import { sweep } from "../../../src/features/sweep/index.ts";
 import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
 import { overridesOf } from "../../../src/features/variations/index.ts";
+import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 import { variedDerivedNotes } from "../../../src/views/derived-text.ts";
+import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();
+const temporary = temporaryFolder();
+afterAll(() => temporary.remove());
 
 const SITE = `
 duration: 4 h
@@ -84,8 +89,12 @@ verdict: { require: [overallNrmse <= 0.1, pdr >= 90 %] }
 tune: { budget: 40, seeds: 2 }
 repeat: { seeds: 2 }
 `;
-  const { study } = await sweep({ text }, { workers: 1 });
+  const out = join(temporary.folder, "tuned");
+  const { study } = await sweep({ text }, { workers: 1, out });
   expect(study.failures).toEqual([]);
+  const { encoder, protocols } = loadScenario(join(out, "tuned.yaml")).scenario.settings;
+  expect(encoder).toMatchObject({ range: loadScenario({ text }).scenario.settings.encoder.range });
+  expect(protocols.resonance.threshold).toBe(study.arms[0].choices["protocols.resonance.threshold"]);
   expect(Object.keys(study.arms[0].choices)).toEqual(
     expect.arrayContaining(["protocols.resonance.threshold", expect.stringContaining("radio.listening")]),
   );

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { stringify } from "yaml";
 import type { Request } from "../../platform/node/command.ts";
-import { type OpenResult, openScenarioText, problemLines } from "../../platform/node/scenario-file.ts";
+import { type OpenResult, openScenarioText } from "../../platform/node/scenario-file.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import type { Checkpoint } from "../../run/checkpoint/checkpoint.ts";
 import { InputError } from "../../run/input-error.ts";

@@ -105,7 +105,8 @@ describe("explains why a message was late or lost", () => {
 it("names the queue's setting as a remedy only if the queue overflowed", () => {
   const faults = withFault({ kind: "down", who: ["gateway"], at: "1 min", for: "18 min" });
   // JSON fills TCP's buffer before the alarm begins.
-  const remediesOf = (set: string) => explained([...faults, "protocols.mqtt.payload=json", set], "mqtt", { node: "node-1", atUs: 360e6 }).remedies;
+  const remediesOf = (set: string) =>
+    explained([...faults, "protocols.mqtt.payload=json", set], "mqtt", { node: "node-1", atUs: 360e6 }).remedies;
   expect(remediesOf("protocols.mqtt.queueMessages=1")).toEqual([
     "protocols.mqtt.queueMessages limits how many messages may wait at a node: 1 now.",
   ]);

@@ -154,7 +154,11 @@ describe("trials", () => {
     );
   });
 
-  const placed = (placement, count = 30) => ({ topology: undefined, nodes: { count, placement }, radio: { listening: "lpl" } });
+  const placed = (placement, count = 30) => ({
+    topology: undefined,
+    nodes: { count, placement },
+    radio: { listening: "lpl" },
+  });
   it.each([
     ["a grid with long rows", { topology: { kind: "grid", columns: 10 } }],
     ["a regular graph", { topology: { kind: "random-regular", degree: 3 }, nodes: { count: 29 } }],

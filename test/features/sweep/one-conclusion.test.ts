@@ -17,6 +17,7 @@ afterAll(() => temporary.remove());
 const STILL_SCANNING = `
 title: TSCH nodes that still scan
 duration: 10 min
+warmup: 0 s
 nodes: { count: 3, placement: { kind: grid, spacing: 15 m } }
 radio: { kind: ieee802154, listening: { kind: tsch, start: cold } }
 battery: cr2032

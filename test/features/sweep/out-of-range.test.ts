@@ -107,7 +107,9 @@ it.each([
     duration: "10 min",
     sensor: { kind: "vibration", every: "60 s" },
     encoder: { kind: "level-hdc", range: ["0 Hz", "200 Hz"] },
-    protocols: Object.fromEntries(names.map((name) => [name, name.startsWith("resonance") ? { threshold: 0.35 } : null])),
+    protocols: Object.fromEntries(
+      names.map((name) => [name, name.startsWith("resonance") ? { threshold: 0.35 } : null]),
+    ),
     ...network,
   });
   const expected = names.map((protocol) => ({ protocol, worlds: [{ deliveryRatio: 0, settledDeliveryRatio: 0 }] }));

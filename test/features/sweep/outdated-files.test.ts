@@ -24,7 +24,10 @@ protocols: [send-all]
 verdict: { by: lifetime, require: [pdr >= 95 %] }
 repeat: { seeds: 2 }
 `;
-const plain = temporary.write("plain.yaml", SITE);
+const plain = temporary.write(
+  "plain.yaml",
+  SITE.replace("radio: ieee802154", "radio: { listening: lpl, kind: ieee802154 }"),
+);
 const tuned = temporary.write("site.yaml", `${SITE}tune: { seeds: 2, budget: 8 }\n`);
 const out = join(temporary.folder, "out");
 const FILES = ["report.html", "figures/answer.svg", "charts/search.svg", "tuned.yaml"];

@@ -1,8 +1,11 @@
 // Tuned sweeps of a tiny site, through the command line.
+
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
+import { leaderSettingTables } from "../../../src/views/study/tuned-tables.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { codesOf } from "../../support/diagnostics.ts";
@@ -51,6 +54,8 @@ describe("a tuned sweep", () => {
       "--set",
       "tune=null",
       "--set",
+      "radio.listening=lpl",
+      "--set",
       "routing=rpl",
       "--set",
       "protocols.mqtt-deadband.delta=6",
@@ -76,7 +81,18 @@ describe("a tuned sweep", () => {
 
   it("writes an ordinary scenario that gives the same runs", async () => {
     const tuned = await reference();
-    expect(runsOf(await swept("again", join(folderOf("first"), "tuned.yaml")))).toEqual(runsOf(tuned));
+    const again = await swept("again", join(folderOf("first"), "tuned.yaml"));
+    expect(runsOf(again)).toEqual(runsOf(tuned));
+    expect(parse(tunedText("first")).tuned.map(({ protocol }) => protocol)).toEqual(["mqtt-sn", "mqtt-deadband"]);
+    const decided = ({ conclusion }) =>
+      conclusion.groups.map(({ outcome, winner, margin }) => [outcome, winner, margin]);
+    expect(decided(again)).toEqual(decided(tuned));
+  });
+
+  it("lists the sampling period and the battery with the leader's settings", async () => {
+    const [{ groups }] = leaderSettingTables(concludeStudy((await reference()).study));
+    const labels = groups[0].rows.map(({ label }) => label);
+    expect(labels).toEqual(expect.arrayContaining(["sensor.every", expect.stringMatching(/^battery/)]));
   });
 
   it("confirms merged shards on the default number of fresh seeds", async () => {

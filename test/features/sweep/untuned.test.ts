@@ -50,10 +50,10 @@ describe("a sweep at the defaults", async () => {
     expect(notes).toMatchObject([
       {
         level: "note",
-        values: { protocols: ["resonance"], untried: expect.arrayContaining(["threshold", "radio.txPower"]) },
+        values: { protocols: ["resonance"], untried: expect.arrayContaining(["radio.txPower"]) },
       },
     ]);
-    expect(notes[0].values.untried).not.toContain("ttl");
+    for (const fixed of ["threshold", "ttl"]) expect(notes[0].values.untried).not.toContain(fixed);
     expect(answerText(report, { isFull: true })).toContain("--tune");
   });
 

@@ -11,7 +11,7 @@ afterAll(() => temporary.remove());
 
 const COMMON = `title: A site
 duration: 5 min
-radio: { kind: ieee802154, listening: lpl }
+radio: ieee802154
 traffic: { kind: periodic, every: 1 min, size: 20 B }
 protocols: [send-all, mqtt-sn]
 `;
@@ -36,7 +36,9 @@ describe("a Zigbee map", () => {
   });
 
   it.each(["nodes.mains=none", "nodes.relays=all"])("yields to %s", (set) => {
-    expect(loadScenario(file, { set: [set] }).scenario.settings.nodes.mains ?? "none").toBe("none");
+    expect(loadScenario(file, { set: [set, "radio.listening=lpl"] }).scenario.settings.nodes.mains ?? "none").toBe(
+      "none",
+    );
   });
 
   it("supplies them to a sweep of some protocols too", () => {
@@ -55,7 +57,9 @@ describe("a table that marks two gateways", () => {
     [["nodes.gateways=1"], 1],
     [["nodes.placement.gatewayNodes=[a]"], 1],
   ])("with %j has %i", (set, gateways) => {
-    expect(loadScenario(file, { set }).scenario.settings.nodes.gateways).toBe(gateways);
+    expect(loadScenario(file, { set: [...set, "radio.listening=lpl"] }).scenario.settings.nodes.gateways).toBe(
+      gateways,
+    );
   });
 });
 

@@ -34,6 +34,7 @@ export default defineProtocol({
 });`;
 const SCENARIO = `title: A star
 duration: 10 min
+warmup: 0 s
 nodes: { count: 3, board: rak4631, placement: { kind: grid, spacing: 30 m } }
 channel: { environment: factory, fading: none }
 radio: { kind: lora, preset: ShortFast }

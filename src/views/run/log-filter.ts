@@ -66,14 +66,14 @@ export class LogFilter {
     this.#pattern = wordPattern(hidden);
   }
 
-  /** Copies plain data of any result, with other names for the nodes, and without misread texts and the quotes in diagnostics. */
+  /** Copies plain data of any result, with other names for the nodes, and without single alarms, misread texts and the quotes in diagnostics. */
   apply<Data>(data: Data): Data {
     if (typeof data === "string") return this.#rename(data.replace(HELD_OUT_NAMES, "")) as Data;
     if (Array.isArray(data)) return data.map((item) => this.apply(item)) as Data;
     if (typeof data !== "object" || data === null || ArrayBuffer.isView(data)) return data;
     const entries = Object.entries(isQuoting(data) ? withoutQuotes(data) : data)
       .filter(([key]) => key !== "misreadTexts")
-      .map(([key, value]) => [key, KEYWORD_FIELDS.has(key) ? value : this.apply(value)]);
+      .map(([key, value]) => [key, KEYWORD_FIELDS.has(key) ? value : this.apply(isAlarmList(key, value) ? [] : value)]);
     return Object.fromEntries(entries);
   }
 
@@ -95,6 +95,11 @@ export class LogFilter {
   #rename(text: string): string {
     return this.#aliases.size === 0 ? text : text.replace(this.#pattern, (name) => this.#aliases.get(name)!);
   }
+}
+
+/** Such a list is emptied and not removed, since its presence says that a log was replayed, which widens a lifetime's interval. */
+function isAlarmList(key: string, value: unknown): boolean {
+  return (key === "alarms" || key === "fates") && Array.isArray(value);
 }
 
 function withoutRows(table: object): object {

@@ -44,3 +44,26 @@ it("fits three rows with seven wide intervals each into one block, and drops non
   expect(lines.join().match(/\[/g)).toHaveLength(3 * row.length);
   expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(100);
 });
+
+it("fits the five rows of a comparison with a named alarm into one block", () => {
+  const heads = [
+    ["lifetime", "days", true],
+    ["current", "µA"],
+    ["updates", "", true],
+    ["on air", "kB"],
+    ["PDR", "%"],
+    ["error", "%", true],
+    ["missed alarms", "%", true],
+    ["alarm delay", "s"],
+  ];
+  const columns = heads.map(([title, unit, showsIntervals]) => ({ id: title, title, unit, showsIntervals }));
+  const figures = [cell(136, 135, 137), { value: 63.8 }, cell(33, 2.3, 63.7), { value: 1680 }, { value: 100 }];
+  const cells = [...figures, cell(0.0196, 0.0133, 0.0259), { ...cell(20, 5.4, 45.2), mark: "†~" }, "never†"];
+  const names = ["MQTT (plain)", "MQTT (deadband)", "MQTT-SN", "Resonance (filter)", "Resonance (full)"];
+  const rows = names.map((label) => ({ label, keys: [label, "0.112 (6.88 Hz)"], cells }));
+  const table = { id: "best", caption: "", isSummary: true, keyTitles: ["", "filter"], columns, notes: [] };
+  const lines = tableLines({ ...table, groups: [{ heading: "", rows }] }, 100, PLAIN, false);
+  expect(lines.filter((line) => names.some((name) => line.startsWith(name)))).toHaveLength(names.length);
+  expect(lines.filter((line) => line.includes("never"))).toHaveLength(names.length);
+  expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(100);
+});

@@ -39,11 +39,12 @@ write(
   }),
 );
 
-const LINE = "nodes: { placement: { kind: line, spacing: 10 m } }";
+const RADIO = "radio: { kind: ieee802154, listening: lpl }";
+const LINE = `nodes: { placement: { kind: line, spacing: 10 m } }\n${RADIO}`;
 const SCENARIOS = {
   // The range is too narrow, so that a warning quotes the highest reading. A copy's name is in an assumption.
   readings: `nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
-radio: { kind: ieee802154, listening: lpl }
+${RADIO}
 sensor: { kind: csv, file: pulse.csv, node: patient }
 audience: { alarm: { above: 100 } }
 encoder: { kind: level-hdc, range: [60, 120] }
@@ -55,6 +56,7 @@ encoder: { kind: letter-grams, dimensions: 8 }
 protocols: { mqtt: {}, resonance: { threshold: 0.1 } }`,
   windows: `duration: 2 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+${RADIO}
 sensor: { kind: windows, file: steps.csv, channels: [x], state: state, group: group, rate: 10 Hz, window: 1 s }
 protocols: { send-all: {} }`,
 };
@@ -107,9 +109,11 @@ describe.each([["run"], ["sweep", "--seeds", "2"]])("%s", (verb, ...flags) => {
 
 it("advise hides its log", async () => {
   const out = join(folder, "advice");
-  const options = ["--node", "patient", "--alarm", ">100", "--sockets", "yes", "--time", "10 s"];
+  const options = ["--node", "patient", "--alarm", ">100", "--sockets", "yes", "--time", "1 s"];
+  await succeeds("advise", join(folder, "pulse.csv"), ...options, "--out", out, "--with-log");
+  expect(findCanaries(out)).toHaveProperty(["report.html"]);
   await succeeds("advise", join(folder, "pulse.csv"), ...options, "--out", out);
-  await expectHidden(out);
+  expect([findCanaries(out), hasNotice(out)]).toEqual([{}, true]);
 });
 
 it("a page without a log has its readings, and no notice", async () => {

@@ -46,7 +46,7 @@ describe("the causes of a ratio", () => {
   it.each([
     [{}, []],
     [{ radio: { listening: { interval: "250 ms" } } }, ["radio settings"]],
-    [{ payload: "binary", qos: 1 }, ["payload", "transport"]],
+    [{ payload: "json", qos: 1 }, ["payload", "transport"]],
   ])("include what differs beside the filter: %j", (own, also) => {
     const protocols = { mqtt: {}, "mqtt-deadband": { delta: 6, ...own }, resonance: {} };
     const sensor = { kind: "vibration", every: "10 s" };

@@ -61,7 +61,7 @@ describe("the reason for a lifetime", () => {
     [["nodes.mains=relays", "radio={ kind: ieee802154, leaves: sleepy-leaf }"], { node: "node-3", isRelay: false }],
     [["nodes.count=1"], { node: "node-1", isRelay: false }],
     [["battery={ capacity: 100 Ah }"], { isAtShelfLife: true, isRelay: true }],
-    [["battery={ capacity: 3 Ah, solar: { panel: 5 W, latitude: 0 } }"], { isAtShelfLife: true }],
+    [["battery={ capacity: 3 Ah, solar: { panel: 5 W, latitude: 0, clearness: 50 % } }"], { isAtShelfLife: true }],
     [["battery={ capacity: 100 Ah, selfDischarge: 50 % }"], { isAtShelfLife: false, load: "selfDischarge" }],
   ])("follows the site: %j", (set, death) => {
     expect(reasonOf(simulate(...set)).drain).toMatchObject(death);

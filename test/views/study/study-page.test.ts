@@ -141,17 +141,21 @@ describe("the page of a study", () => {
 describe("the data of a study", () => {
   const rowsOf = (csv: string): readonly { readonly [column: string]: string }[] => parseCsv(csv, { columns: true });
 
-  it("is identical in the page and in the CSV file, and matches the study", async () => {
-    const study = CASES["several settings"]!;
-    const files = await renderStudyFiles(exploredView(study));
-    expect(Object.keys(files)).toEqual(["data/settings.csv", "charts/trade-off.svg", "report.html"]);
+  it("is identical below the page's chart of costs and in the CSV file", async () => {
+    const hasCostChart = (study) => exploredView(study).charts.some(({ file }) => file === "settings.csv");
+    const files = await renderStudyFiles(exploredView(Object.values(CASES).find(hasCostChart)!));
     const address = /href="data:text\/csv;charset=utf-8,([^"]*)" download="settings.csv"/.exec(
       fileIn(files, "report.html"),
     )!;
-    const csv = fileIn(files, "data/settings.csv");
     const embeddedCsv = decodeURIComponent(address[1]!.replaceAll("&#39;", "'").replaceAll("&amp;", "&"));
-    expect(embeddedCsv).toBe(csv);
-    const rows = rowsOf(csv);
+    expect(embeddedCsv).toBe(fileIn(files, "data/settings.csv"));
+  });
+
+  it("matches the study", async () => {
+    const study = CASES["several settings"]!;
+    const files = await renderStudyFiles(exploredView(study));
+    expect(Object.keys(files)).toEqual(["data/settings.csv", "charts/trade-off.svg", "report.html"]);
+    const rows = rowsOf(fileIn(files, "data/settings.csv"));
     expect(rows).toHaveLength(study.arms.length);
     study.arms.forEach((arm, i) => {
       const row = rows[i]!;

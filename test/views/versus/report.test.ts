@@ -14,7 +14,7 @@ sweepHere();
 const SITE = `duration: 15 min
 warmup: 5 min
 nodes: { count: 2, placement: { kind: grid, spacing: 5 m } }
-radio: ieee802154
+radio: { kind: ieee802154, listening: lpl }
 battery: li-ion-18650
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 sensor: { kind: vibration, every: 30 s }
@@ -27,7 +27,7 @@ let result: StudyResult;
 beforeAll(async () => {
   const file = write(
     "site.yaml",
-    `${SITE}sweep: { together: { radio: [ieee802154, wifi], nodes.board: [nrf52840, esp32] } }`,
+    `${SITE}sweep: { together: { radio: [{ kind: ieee802154, listening: lpl }, wifi], nodes.board: [nrf52840, esp32] } }`,
   );
   result = JSON.parse((await called("sweep", file, "--seeds", "2", "--workers", "1", "--out", out, "--json")).stdout);
 });

@@ -49,7 +49,7 @@ describe("a summary in a terminal", () => {
     const groups = [{ heading: "", rows: [{ label: "a", keys: ["a"], cells }] }];
     const table = { id: "best", caption: "", columns: optional, groups, notes: [], keyTitles: [""] };
     const stagesOf = (isFull) => {
-      const texts = Array.from({ length: 50 }, (_, i) => tableLines(table, 85 - i, PLAIN, isFull).join("\n"));
+      const texts = Array.from({ length: 54 }, (_, i) => tableLines(table, 85 - i, PLAIN, isFull).join("\n"));
       return [...new Set(texts.map((text) => `${text.split("\n\n").length} blocks, ${text.match(/±/g).length} ±`))];
     };
     expect(stagesOf(false)).toEqual(["1 blocks, 2 ±", "1 blocks, 1 ±", "2 blocks, 2 ±"]);

@@ -200,7 +200,7 @@ function lifetimeBasis(metrics: Metrics): string | null {
 
 /** Cost of suppression: unsent anomalies, missed events, and age and error of the sinks' estimates. */
 function suppressionGroup(all: readonly Metrics[], sensorUnit: string | null): MetricGroup {
-  const alarms = ["falseAlarms", "detectionDelayS", "staleAlarmS"] as const;
+  const alarms = ["falseAlarms", "detectionDelayS", "alarmDelayS", "staleAlarmS"] as const;
   const estimates = [
     "aoiS",
     "aoiiS",

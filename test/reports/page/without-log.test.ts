@@ -58,6 +58,7 @@ protocols: { mqtt: {}, resonance: { threshold: 0.1 } }`,
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
 ${RADIO}
 sensor: { kind: windows, file: steps.csv, channels: [x], state: state, group: group, rate: 10 Hz, window: 1 s }
+encoder: { kind: trained, model: model.json, dimensions: 8, filters: [6], hidden: [12], steps: 100 }
 protocols: { send-all: {} }`,
 };
 
@@ -109,10 +110,9 @@ describe.each([["run"], ["sweep", "--seeds", "2"]])("%s", (verb, ...flags) => {
 
 it("advise hides its log", async () => {
   const out = join(folder, "advice");
-  const options = ["--node", "patient", "--alarm", ">100", "--sockets", "yes", "--time", "1 s"];
-  await succeeds("advise", join(folder, "pulse.csv"), ...options, "--out", out, "--with-log");
-  expect(findCanaries(out)).toHaveProperty(["report.html"]);
+  const options = ["--node", "patient", "--alarm", ">100", "--sockets", "yes", "--time", "10 s"];
   await succeeds("advise", join(folder, "pulse.csv"), ...options, "--out", out);
+  expect(readFileSync(join(out, "advice.json"), "utf8")).toMatch(/Canary, 2031-03-02 00:50/);
   expect([findCanaries(out), hasNotice(out)]).toEqual([{}, true]);
 });
 

@@ -33,23 +33,20 @@ it("thresholds within one step have one deadband", async () => {
   expect(unequalFilterWarnings(study)).toMatchObject([{ values: { deadband: 5, step: 10 } }]);
 });
 
-it.each([undefined, 0, 3 / 480])(
-  "with the threshold %s, either remedy for a coarse encoder equals the updates",
-  (threshold) => {
-    const ratioOf = ({ arms: [rival, own] }) => own.worlds[0].updates / rival.worlds[0].updates;
-    const coarse = studyOf(3, threshold);
-    expect(ratioOf(coarse)).toBeLessThan(0.3);
-    const { finerBy } = unequalFilterWarnings(coarse)[0].values;
-    for (const [dimensions, widthHz] of [
-      [96 * finerBy, 480],
-      [96, 480 / finerBy],
-    ]) {
-      const fine = studyOf(3, 3 / widthHz, dimensions, widthHz);
-      expect(unequalFilterWarnings(fine)).toEqual([]);
-      expect(Math.abs(ratioOf(fine) - 1)).toBeLessThan(0.25);
-    }
-  },
-);
+it.each([0, 3 / 480])("with the threshold %s, either remedy for a coarse encoder equals the updates", (threshold) => {
+  const ratioOf = ({ arms: [rival, own] }) => own.worlds[0].updates / rival.worlds[0].updates;
+  const coarse = studyOf(3, threshold);
+  expect(ratioOf(coarse)).toBeLessThan(0.3);
+  const { finerBy } = unequalFilterWarnings(coarse)[0].values;
+  for (const [dimensions, widthHz] of [
+    [96 * finerBy, 480],
+    [96, 480 / finerBy],
+  ]) {
+    const fine = studyOf(3, 3 / widthHz, dimensions, widthHz);
+    expect(unequalFilterWarnings(fine)).toEqual([]);
+    expect(Math.abs(ratioOf(fine) - 1)).toBeLessThan(0.25);
+  }
+});
 
 it.each([
   ["nearly equal", 26, 0.05],

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { listAdjustableSettings } from "../../../../src/addons/browser/page/engine/adjustable-settings.ts";
 import { handleComparisonRequest } from "../../../../src/addons/browser/page/engine/run-comparison.ts";
 import { handleSimulationRequest } from "../../../../src/addons/browser/page/engine/run-requests.ts";
-import { openSweep } from "../../../../src/features/sweep/open-sweep.ts";
+import { loadStoredStudy } from "../../../../src/features/stored-sweep/index.ts";
 import { called } from "../../../cli/call.ts";
 import { RUNS, SWEEPS } from "../../../releases/fixtures.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
@@ -65,7 +65,7 @@ it.each(
 )("repeats a cell of the released sweep $name of $version", async ({ unpack }) => {
   const folder = unpack();
   const { asked, scenes } = await rebuiltPage(folder);
-  const { study } = await openSweep(folder);
+  const study = await loadStoredStudy(folder);
   const expectStored = async (spec, protocol: string, arms) => {
     const cells = [];
     for (const { cell } of arms) {

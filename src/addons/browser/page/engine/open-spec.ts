@@ -2,7 +2,6 @@
 
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { parse } from "yaml";
 import type { Request as FileRequest } from "../../../../platform/node/command.ts";
 import {
   type OpenedScenario,
@@ -12,10 +11,8 @@ import {
   setupProblem,
 } from "../../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../../run/setup/setup-error.ts";
-import { parseScenario } from "../../../../scenario/load.ts";
-import { readOverrides } from "../../../../scenario/overrides.ts";
+import { parseScenario, ScenarioLoader } from "../../../../scenario/load.ts";
 import type { ScenarioProblem } from "../../../../scenario/problem.ts";
-import { applyOverrides } from "../../../../scenario/variants.ts";
 import { rewriteYaml } from "../../embed/rewrite-yaml.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
@@ -82,5 +79,5 @@ export function refuseProblems(problems: readonly ScenarioProblem[]): Refusal {
 
 /** The scenario's text with its overrides written into it. */
 export function textWithOverrides({ scenario, set = [], seed }: RunSpec): string {
-  return rewriteYaml(scenario, applyOverrides(parse(scenario), readOverrides(set, seed).overrides).root);
+  return rewriteYaml(scenario, new ScenarioLoader(scenario, { file: DEFAULT_SCENARIO_NAME, set, seed }).raw());
 }

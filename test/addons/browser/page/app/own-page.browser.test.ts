@@ -28,6 +28,7 @@ const SCENARIO = `title: Three nodes
 duration: 10 min
 nodes: { count: 3 }
 topology: { kind: line }
+radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration }
 protocols: { send-all: , deadband: { delta: 2 Hz } }
 `;

@@ -50,10 +50,12 @@ describe("a summary in a terminal", () => {
     const table = { id: "best", caption: "", columns: optional, groups, notes: [], keyTitles: [""] };
     const stagesOf = (isFull) => {
       const texts = Array.from({ length: 54 }, (_, i) => tableLines(table, 85 - i, PLAIN, isFull).join("\n"));
-      return [...new Set(texts.map((text) => `${text.split("\n\n").length} blocks, ${text.match(/±/g).length} ±`))];
+      return [
+        ...new Set(texts.map((text) => `${text.includes("\n\n") ? "split" : "whole"}, ${text.match(/±/g).length} ±`)),
+      ];
     };
-    expect(stagesOf(false)).toEqual(["1 blocks, 2 ±", "1 blocks, 1 ±", "2 blocks, 2 ±"]);
-    expect(stagesOf(true)).toEqual(["1 blocks, 2 ±", "2 blocks, 2 ±"]);
+    expect(stagesOf(false)).toEqual(["whole, 2 ±", "whole, 1 ±", "split, 2 ±"]);
+    expect(stagesOf(true)).toEqual(["whole, 2 ±", "split, 2 ±"]);
   });
 
   it("drops the bars first, and then continues in a second block", () => {

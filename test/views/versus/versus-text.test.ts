@@ -215,10 +215,10 @@ describe("a sentence", () => {
   describe("on plain MQTT", () => {
     const gaining = claimOf(TRIPLE, { gains: [FEWER_BYTES, LATENCY] });
     const contrastsWith = (latency) => [
-      TIE,
+      { ...TIE, values: [300, 297] },
       FEWER_BYTES,
       { ...ERROR, outcome: "alike" },
-      measured("latency", [6, latency]),
+      measured("latency", [6, latency], { outcome: "alike" }),
     ];
     const tie = { role: "filtered", claim: claimOf(TIE), contrasts: contrastsWith(6) };
     const lineAfterTie = (first, plain) =>

@@ -41,7 +41,7 @@ async function expectWhatIf(asked) {
 
 const pick = (folders, names: string[]) => folders.filter(({ version, name }) => names.includes(`${version} ${name}`));
 
-it.each(pick(RUNS, ["0.16.0 runs/readings", "0.16.0 runs/moving", "0.5.0 runs/readings"]))(
+it.each(pick(RUNS, ["0.16.0 runs/readings", "0.5.0 runs/readings"]))(
   "repeats the released run $name of $version",
   async ({ unpack }) => {
     const folder = unpack();

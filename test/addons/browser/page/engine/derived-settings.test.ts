@@ -1,6 +1,8 @@
 /** "What if?" on scenarios that leave settings to be asked for or derived. */
+
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
+import { pageScenario } from "../../../../../src/addons/browser/embed/page-scenario.ts";
 import {
   baselineState,
   describeOrigin,
@@ -42,7 +44,7 @@ describe("the slider of the filter", () => {
     const { steps } = listAdjustableSettings({ scenario }).settings.find(({ name }) => name === "what is reported");
     expect(steps.length).toBeGreaterThan(3);
     for (const { label, set } of steps) {
-      const { table } = await judge({ scenario, set: [...set, "duration=2 min"] });
+      const { table } = await judge({ scenario, set: [...set, "duration=2 min", "warmup=0 s"] });
       expect(
         table.groups[0].rows[0].keys
           .join(" ")
@@ -114,4 +116,13 @@ it("puts the suggestion for a misspelt key first, under the file's name", () => 
   const [{ problems }] = answersTo({ kind: "open", asked: { scenario, name: "my site.yaml" } });
   expect(problems).toHaveLength(2);
   expect(problems[0]).toMatch(/^my site\.yaml:2:\d+ nodes\.cuont: [^.,]* count\? /);
+});
+
+it("embeds a scenario in which an override of an anchored value leaves its aliases alone", () => {
+  const text = `${SITE}protocols: { mqtt-sn: &both { delta: 2 Hz }, deadband: *both }`;
+  const request = { file: "site.yaml", set: ["protocols.mqtt-sn.delta=4 Hz"], seed: undefined };
+  expect(parse(pageScenario(text, request, () => undefined).scenario).protocols).toEqual({
+    "mqtt-sn": { delta: "4 Hz" },
+    deadband: { delta: "2 Hz" },
+  });
 });

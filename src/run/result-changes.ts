@@ -995,6 +995,15 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
       onlyWith: ["logs"],
       text: "A file that is not UTF-8 is no longer read as ISO 8859-1, which changes its names and texts. Binary IDs in Parquet files no longer merge into one node.",
     },
+    {
+      onlyWith: ["tsch"],
+      text: "With TSCH's root rule, a gateway's neighbours spend processor time on their unused sending cells, and drop those cells 2 h after its last beacon.",
+    },
+    {
+      onlyWith: ["tsch"],
+      text: "A TSCH acknowledgement corrects at most a quarter of the receive window, a node learns its drift anew from each time source, and the default first keep-alive is shorter where that needs it.",
+    },
+    { onlyWith: ["rpl"], text: "An RPL node advertises its rank only once the gateway has acknowledged its DAO." },
   ],
 };
 

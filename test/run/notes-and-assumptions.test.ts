@@ -1,8 +1,13 @@
 // The texts that accompany a result: each protocol's `notes`, and the run's `assumptions` and `warnings`.
 import { describe, expect, it } from "vitest";
 import { run } from "../../src/run/run.ts";
+import { join } from "node:path";
+import { loadScenario } from "../../src/platform/node/load-scenario.ts";
+import { projects } from "../platform/node/user-modules/project.ts";
 import { hasKind } from "../support/kinds.ts";
-import { runText, scenarioOf } from "../support/scenarios.ts";
+import { derivedScenarioOf, runText, scenarioOf } from "../support/scenarios.ts";
+
+const project = projects();
 
 /** Two sensors on the default radio: IEEE 802.15.4 with low-power listening. */
 const scenario = ({ audience = "sink", protocols = "{ mqtt: {} }" } = {}) => `
@@ -17,7 +22,7 @@ protocols: ${protocols}
 
 describe("notes and assumptions of a result", () => {
   it("state the segments and frames per report, depending on the segment size", () => {
-    const protocols = "{ mqtt: {}, small: { kind: mqtt, payload: compact } }";
+    const protocols = "{ mqtt: { payload: json }, small: { kind: mqtt, payload: compact } }";
     const textsFor = (set: readonly string[]) => {
       const { mqtt, small } = runText(scenario({ protocols }), set).protocols;
       return [mqtt.notes.join(), small.notes.join()];
@@ -33,7 +38,7 @@ describe("notes and assumptions of a result", () => {
 
   it("state correctly how many bytes more or less would change the frame count", () => {
     const frames = (topic: string) => {
-      const { notes } = runText(scenario({ protocols: `{ mqtt: { topic: "${topic}", decimals: 2 } }` })).protocols.mqtt;
+      const { notes } = runText(scenario({ protocols: `{ mqtt: { payload: json, topic: "${topic}", decimals: 2 } }` })).protocols.mqtt;
       const [, count, nearby] = /segment in (\w+) frames?(.*?)\./.exec(notes.join()) ?? [];
       return {
         count,
@@ -65,8 +70,15 @@ describe("notes and assumptions of a result", () => {
       /sensor: .*/,
       "sensor: { kind: csv, file: a }",
     );
-    const { diagnostics } = run(scenarioOf(log), () => "timestamp,value\n0,1\n60,2\n").result;
-    expect(diagnostics).toContainEqual(graceUnused);
+    const readings = "timestamp,value\n0,1\n60,2\n";
+    const file = join(project({ "s.yaml": log, a: readings }), "s.yaml");
+    const load = (...set: string[]) => loadScenario(file, { set: ["radio.listening=lpl", ...set] }).scenario;
+    const diagnosticsOf = (loaded) => run(loaded, () => readings).result.diagnostics;
+    expect(diagnosticsOf(load())).toContainEqual(graceUnused);
+    const derived = load("audience=sink");
+    expect(derived.settings.audience.grace).toBe(60e6);
+    for (const loaded of [derived, scenarioOf(JSON.stringify(derived.readable))])
+      expect(diagnosticsOf(loaded)).not.toContainEqual(graceUnused);
     const alarmed = resultFor("{ who: sink, alarm: { above: 60 Hz }, grace: 5 s }");
     expect(alarmed.assumptions.join("\n")).toMatch(/event.*labelled.*detects.* 5 s\b/);
     expect(alarmed.diagnostics).not.toContainEqual(graceUnused);

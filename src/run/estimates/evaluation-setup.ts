@@ -119,8 +119,15 @@ function isWithoutSubjects(sensing: readonly NodeSpec[]): boolean {
   return sensing.every(({ sensor }) => sensor?.subjects === undefined);
 }
 
-/** Warns about settings without effect, and about missing ones needed to measure what suppression misses. */
-export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeSpec[]): Diagnostic[] {
+/**
+ * Warns about settings without effect, and about missing ones needed to measure what suppression misses.
+ * @param hasOwnGrace whether the user wrote `audience.grace`
+ */
+export function evaluationWarnings(
+  rules: EvaluationRules,
+  nodes: readonly NodeSpec[],
+  hasOwnGrace: boolean,
+): Diagnostic[] {
   const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
   if (rules.bySubject && sensing.length > 0 && isWithoutSubjects(sensing))
     return [
@@ -131,7 +138,7 @@ export function evaluationWarnings(rules: EvaluationRules, nodes: readonly NodeS
       ),
     ];
   const isLabelled = sensing.some(({ sensor }) => hasWindows(sensor));
-  return rules.grace > 0 && !rules.bySubject && !hasLimit(rules, "alarm") && !isLabelled
+  return hasOwnGrace && rules.grace > 0 && !rules.bySubject && !hasLimit(rules, "alarm") && !isLabelled
     ? [diagnose("ignored-setting", "audience.grace has no effect without audience.alarm.", { path: "audience.grace" })]
     : [];
 }

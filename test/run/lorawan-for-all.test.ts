@@ -79,13 +79,4 @@ describe("a LoRa radio without a preset", () => {
     expect(digestOf("a: lorawan")).toBe(digestOf("a: { kind: lorawan }"));
     expect(digestOf("mqtt: send-all")).toBe(digestOf("a: send-all"));
   });
-
-  it("adds a warning only if one protocol changes another's network", () => {
-    const added = (protocols: string) => {
-      const explicit = run(protocols).warnings;
-      return run(protocols, { radio: "" }).warnings.filter((one) => !explicit.includes(one));
-    };
-    expect(added("mqtt: {}, send-all: {}")).toEqual([expect.stringMatching(/send-all.*radio.preset: DR5/)]);
-    expect(added("mqtt: {}, lorawan: {}")).toEqual([]);
-  });
 });

@@ -37,7 +37,7 @@ describe("the estimate", () => {
   });
 
   it.each([[[]], [["protocols.mqtt-sn.batch=10 min"]]])("agrees with the messages of a run with %j", (set) => {
-    const short = ["duration=6 h", "nodes.count=4", ...set];
+    const short = ["duration=6 h", "warmup=0 s", "nodes.count=4", ...set];
     const { transmissions } = run(load(...short)).result.protocols["mqtt-sn"].metrics;
     expect(transmissions / needsOf(...short)[0].messages).toBeCloseTo(1, 1);
   });

@@ -21,6 +21,7 @@ nodes: { count: 4, placement: { kind: grid, spacing: 15 m } }
 sensor: { kind: vibration, every: 30 s }
 protocols: { own: send-all, other: send-all }
 `;
+const ANSWERED = `${TEXT}radio: { listening: lpl }\n`;
 const asOwn = (set: readonly string[]) => set.map((one) => `protocols.own.${one}`);
 const noFiles = () => "";
 
@@ -105,7 +106,7 @@ describe("a protocol with overrides", () => {
     "nodes={}",
   ])("is refused with %s", (change) => {
     const set = asOwn([change]);
-    expect(problemsIn(parseScenario(TEXT, { file: "test.yaml", set }))).toEqual([
+    expect(problemsIn(parseScenario(ANSWERED, { file: "test.yaml", set }))).toEqual([
       problemAt(`--set ${set[0]}`, set[0].split("=")[0]),
     ]);
   });
@@ -132,7 +133,7 @@ describe("a protocol with overrides", () => {
 
 describe("a swept setting", () => {
   const classify = (...set: string[]) => {
-    const sweep = loadSweep(TEXT, { file: "test.yaml", set });
+    const sweep = loadSweep(ANSWERED, { file: "test.yaml", set });
     return sweep.ok ? sweep.axes[0].isChoice : sweep.problems;
   };
 

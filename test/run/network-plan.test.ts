@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
 
 const simulate = (scenario: object) =>
-  run(loadScenario({ title: "A network", traffic: { kind: "poisson", every: "30 s", size: "12 B" }, ...scenario }))
+  run(loadScenario({ title: "A network", warmup: "0 s", traffic: { kind: "poisson", every: "30 s", size: "12 B" }, ...scenario }))
     .result.protocols;
 const grid = (count: number, spacing: string, gateways = 1) => ({
   count,
@@ -11,7 +11,7 @@ const grid = (count: number, spacing: string, gateways = 1) => ({
 });
 
 describe("under routing: rpl, among standing nodes", () => {
-  const site = { duration: "20 min", nodes: grid(9, "50 m"), radio: "ieee802154" };
+  const site = { duration: "20 min", nodes: grid(9, "50 m"), radio: { listening: "lpl" } };
   const protocols = { flood: { kind: "send-all", route: "flood" }, tree: { kind: "send-all" } };
 
   it("a tree pays for RPL and a flood does not", () => {
@@ -57,7 +57,8 @@ describe("with two gateways", () => {
     const point = (x: number, y: number) => [`${x} m`, `${y} m`];
     const placement = { kind: "points", gateways: [point(0, 0), point(40, 0)], nodes: [point(40, 2), point(40, 3)] };
     const { mqtt } = simulate({
-      ...{ duration: "10 min", nodes: { count: 2, gateways: 2, placement }, radio: "ieee802154" },
+      ...{ duration: "10 min", nodes: { count: 2, gateways: 2, placement }, radio: { listening: "lpl" } },
+      routing: "known",
       ...{ faults: [{ who: "gateway-1", at: "1 s" }], protocols: { mqtt: {} } },
     });
     expect(mqtt.metrics.settledDeliveryRatio).toBe(1);

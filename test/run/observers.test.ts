@@ -235,7 +235,7 @@ it("events after the warm-up add up to the metrics", () => {
 
 describe("the library's run", () => {
   /** A shipped example scenario that uses a user-defined radio or protocol. */
-  const own = (name) => loadScenario(fileOfShipped(`own/${name}`), { set: ["duration=10 min", "warmup=null"] });
+  const own = (name) => loadScenario(fileOfShipped(`own/${name}`), { set: ["duration=10 min", "warmup=0 s"] });
 
   it("observes a user's radio", () => {
     const frames = {};

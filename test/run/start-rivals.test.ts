@@ -5,7 +5,7 @@ import { run } from "../../src/run/run.ts";
 import { SEARCH_SCATTER } from "../../src/study/conclusion/index.ts";
 import { selectProtocols } from "../../src/study/protocol-selection.ts";
 import { read } from "../../src/tools/project.ts";
-import { scenarioOf } from "../support/scenarios.ts";
+import { derivedScenarioOf } from "../support/scenarios.ts";
 
 const SEEDS = ["rivals-1", "rivals-2", "rivals-3", "rivals-4"];
 const ROUTED = ["mqtt", "mqtt-deadband", "mqtt-sn", "resonance"];
@@ -15,7 +15,7 @@ const SLEEPY_RADIO = "{ retries: 15, listening: lpl, leaves: { kind: sleepy-leaf
 /** A row's mean lifetime, and whether its means meet the limits of the scenario's description. */
 function measure(row, changes = []) {
   const runs = SEEDS.map((seed) => {
-    const scenario = scenarioOf(read("scenarios/start.yaml"), [`seed=${seed}`, ...changes]);
+    const scenario = derivedScenarioOf(read("scenarios/start.yaml"), [`seed=${seed}`, ...changes]);
     return run(selectProtocols(scenario, [row]), read).result.protocols[row].metrics;
   });
   const mean = (figureOf) => meanOf(runs.map(figureOf));

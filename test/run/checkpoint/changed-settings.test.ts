@@ -19,7 +19,7 @@ topology: { kind: ring, link: { kind: lossy, loss: 30 %, latency: [50 ms, 300 ms
 sensor: { kind: vibration, every: 1 s, probability: 0.3 }
 encoder: { kind: level-hdc, dimensions: 64, range: [20 Hz, 80 Hz] }
 protocols:
-  mqtt-deadband: { qos: 1, delta: 3 Hz }
+  mqtt-deadband: { qos: 1, delta: 3 Hz, payload: json }
   deadband: { delta: 5 Hz, route: flood }
   resonance: { threshold: 0.1, route: flood }
 `;

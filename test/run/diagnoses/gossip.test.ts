@@ -5,7 +5,7 @@ import { runText, scenarioOf } from "../../support/scenarios.ts";
 const COMMON = `
 duration: 10 min
 sensor: { kind: vibration, every: 2 min }
-protocols: { p: { kind: send-all, route: flood } }
+protocols: { p: { kind: send-all, route: flood, ttl: 3 } }
 `;
 
 function outcomeOf(site: string, ...set: string[]) {

@@ -43,7 +43,7 @@ it.each([
     [
       SENSOR,
       "audience={ alarm: { above: 1 }, tolerance: 1 }",
-      "battery={ kind: li-ion-18650, solar: { panel: 1 W, latitude: 52 } }",
+      "battery={ kind: li-ion-18650, solar: { panel: 1 W, latitude: 52, clearness: 50 % } }",
     ],
   ],
   [[TRAFFIC, "radio=ieee802154", "protocols={ send-all: { routing: rpl, radio: { listening: tsch } } }"]],

@@ -280,7 +280,7 @@ sensor: { kind: vibration, every: 1 h }
 
   it("forbid skips with solar panels, which is announced before the run", () => {
     const set = [
-      "battery={ kind: linear, capacity: 10 mAh, solar: { panel: 1 mW, latitude: 48 } }",
+      "battery={ kind: linear, capacity: 10 mAh, solar: { panel: 1 mW, latitude: 48, clearness: 50 % } }",
       "lifetime.horizon=6 d",
     ];
     const [announced] = workloadWarnings(scenarioOf(LEAVES, set));

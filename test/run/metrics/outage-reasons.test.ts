@@ -6,7 +6,7 @@ const SITE = `
 duration: 2 d
 nodes: { count: 1, placement: { kind: line, spacing: 10 m } }
 radio: { kind: ieee802154, listening: always-on }
-battery: { kind: linear, capacity: 2000 mAh, solar: { panel: 5 W, latitude: 0 } }
+battery: { kind: linear, capacity: 2000 mAh, solar: { panel: 5 W, latitude: 0, clearness: 50 % } }
 sensor: { kind: vibration, every: 1 min }
 protocols: { send-all: }
 `;

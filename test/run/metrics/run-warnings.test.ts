@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { DEFAULT_CLEARNESS_NOTE, solarSettings } from "../../../models/solar/panel.ts";
 import { runText } from "../../support/scenarios.ts";
 
 /** Each batch is a datagram of a dozen frames. */
@@ -40,7 +39,7 @@ duration: 3 d
 nodes: { count: 1, board: rak4631, placement: { kind: grid, spacing: 10 m } }
 radio: { kind: lora }
 sensor: { kind: vibration, every: 1 h }
-battery: { kind: linear, capacity: 3000 mAh, solar: { panel: 1 W, latitude: 52 } }
+battery: { kind: linear, capacity: 3000 mAh, solar: { panel: 1 W, latitude: 52, clearness: 50 % } }
 protocols: { send-all: }
 `,
       set,
@@ -61,15 +60,7 @@ protocols: { send-all: }
     expect(lifeDays).toMatchObject({ projected: true, atShelfLife: false });
     expect(lowestCharge).toBeGreaterThan(0.8);
     expect(lowestCharge).toBeLessThan(0.97);
-    expect(warning).not.toContain(DEFAULT_CLEARNESS_NOTE);
     const inSummer = inMonth("06", ["battery.solar.panel=3 W"]);
     expect(inSummer).toMatchObject({ warning: undefined, lifeDays: { atShelfLife: true } });
-  });
-
-  it("gets a warning in winter at the default clearness, with the published range from the setting's documentation", () => {
-    expect(DEFAULT_CLEARNESS_NOTE).toMatch(/winter.*: .* 25 % .* 75 %/u);
-    expect(solarSettings.clearness.doc).toContain(DEFAULT_CLEARNESS_NOTE);
-    expect(inMonth("12").warning).toContain(DEFAULT_CLEARNESS_NOTE);
-    expect(inMonth("12", ["battery.solar.panel=0.5 W"]).warning).toMatch(/supply less than .* winter value/u);
   });
 });

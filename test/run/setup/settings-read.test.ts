@@ -77,7 +77,7 @@ const FAULTS = [
 const SCENARIOS: readonly string[][] = [
   ["lifetime={ kind: followed, horizon: 1 d }"],
   ...zip(
-    each("battery", [...kindsOf(settings.battery), "{ solar: { panel: 1 W, latitude: 50 } }"]),
+    each("battery", [...kindsOf(settings.battery), "{ solar: { panel: 1 W, latitude: 50, clearness: 50 % } }"]),
     each("nodes.accelerator", kindsOf(settings.nodes.members.accelerator)),
     each("radio", [
       "lora",

@@ -68,7 +68,7 @@ describe("an explicit setting", () => {
     ["protocols.p.decimals=0", ["radio=lora", "protocols.p=lorawan"], ["protocols.p.payload=value"]],
     ["protocols.p.decimals=0", ["protocols.p=mqtt", "protocols.p.payload=binary"], ["protocols.p.payload=json"]],
     ["protocols.p.unit=furlongs", ["protocols.p=coap", "protocols.p.payload=binary"], ["protocols.p.payload=json"]],
-    ["protocols.p.unit=furlongs", ["protocols.p=mqtt", "radio=lora"], ["radio=ieee802154"]],
+    ["protocols.p.unit=furlongs", ["protocols.p={ kind: mqtt, payload: json }", "radio=lora"], ["radio=ieee802154"]],
     ["protocols.p.qos=2", ["protocols.p={ kind: mqtt, qos: 1 }", "radio=lora"], ["radio=ieee802154"]],
     [
       "protocols.p.inflightMessages=1",
@@ -96,7 +96,7 @@ describe("an explicit setting", () => {
   });
 
   it("is reported even if it equals the default, except in a resolved scenario", () => {
-    const set = ["protocols.p.ttl=3", "protocols.p.jitter=1 s"];
+    const set = ["protocols.p.ttl=auto", "protocols.p.jitter=1 s"];
     expect(unused(set)).toEqual(["protocols.p.ttl", "protocols.p.jitter"]);
     expect(unused([], JSON.stringify(scenarioOf(TEXT, set).readable))).toEqual(["protocols.p.jitter"]);
   });
@@ -126,7 +126,7 @@ describe("an explicit setting", () => {
 
 describe("a sweep", () => {
   const warningsOf = (...set: string[]) => {
-    const plan = planStudyFromText(TEXT, { file: "test.yaml", seed: undefined, set, seeds: 1 });
+    const plan = planStudyFromText(`${TEXT}radio: { listening: lpl }`, { file: "test.yaml", seed: undefined, set, seeds: 1 });
     const study = { ...plan.header(plan.seeds, "code", undefined), arms: [], failures: [] };
     return withDiagnostics(study, new DiagnosticTally()).diagnostics;
   };

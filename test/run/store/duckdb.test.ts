@@ -8,7 +8,7 @@ import { type ColumnDescription, TABLES } from "../../../src/run/tables/table-sc
 import { outputOfShipped } from "../../support/scenarios.ts";
 import { filesOfRun, folderWith } from "./stored-run.ts";
 
-const output = outputOfShipped("battery-hall", ["duration=5 min"], { tables: true });
+const output = outputOfShipped("battery-hall", ["duration=5 min", "warmup=0 s"], { tables: true });
 const TYPES = { text: "VARCHAR", integer: "BIGINT", number: "DOUBLE", boolean: "BOOLEAN" } as const;
 
 let folder = "";

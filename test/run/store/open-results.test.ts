@@ -46,7 +46,7 @@ describe("stored results", () => {
     const stored = await openResults(folder);
     expect(stored.result).toEqual(output.result);
     expect(stored.tables).toEqual(output.tables);
-    expect([stored.scenarioText, stored.resolvedText]).toEqual(["title: as given\n", "title: resolved\n"]);
+    expect([stored.scenarioText, stored.resolvedText]).toEqual(["title: as given\n", "resolved: true\n"]);
     expect(stored.manifest).toEqual(manifest);
     expect(Object.keys(manifest.contents)).toContain("inputs/märz.csv");
   });

@@ -31,7 +31,7 @@ export function filesOfRun(
   traces: FolderFiles = {},
 ): FolderFiles & { readonly "manifest.json": string } {
   const inputs = { "inputs/märz.csv": "timestamp,value\n" };
-  const texts = { scenarioText: "title: as given\n", resolvedText: "title: resolved\n" };
+  const texts = { scenarioText: "title: as given\n", resolvedText: "resolved: true\n" };
   const kept = { result, tables: tables as RunTables, ...texts, inputs, traces, manifest: manifestOf(result) };
   return serializeRun(kept) as FolderFiles & { readonly "manifest.json": string };
 }

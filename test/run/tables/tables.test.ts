@@ -8,7 +8,7 @@ import type { RunTables } from "../../../src/run/tables/table-schemas.ts";
 import { outputOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
 /** Overrides for a short run of the shipped radio scenario. */
-const SHORT = ["duration=5 min", "seed=tables"];
+const SHORT = ["duration=5 min", "warmup=0 s", "seed=tables"];
 /** Batteries that run out at different times during the run. */
 const DYING = `title: Dying nodes
 seed: dying

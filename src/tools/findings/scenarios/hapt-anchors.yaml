@@ -21,7 +21,7 @@ sensor:
 encoder:
   - { kind: trained, model: labels.json }
   - { kind: trained, objective: reconstruction, model: reconstruction.json }
-audience: all
+audience: { who: all, grace: 0 s }
 protocols:
   noise:
     {

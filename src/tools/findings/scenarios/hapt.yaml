@@ -29,6 +29,7 @@ encoder: { kind: trained, model: encoder.json, features: { bands: 0 } } # here b
 verdict: # accuracy takes the place of the limits on error and missed alarms
   by: lifetime
   require: [accuracy >= 85 %, pdr >= 95 %, p90 latency <= 3 s]
+audience: { grace: 0 s }
 protocols:
   resonance:
   features: { kind: deadband, of: features }

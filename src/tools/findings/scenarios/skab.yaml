@@ -24,6 +24,7 @@ verdict: # accuracy takes the place of the limits on error and missed alarms
   by: lifetime
   # Two points below what vectors and features reach without a filter.
   require: [accuracy >= 73 %, pdr >= 95 %, p90 latency <= 3 s]
+audience: { grace: 0 s }
 protocols:
   resonance: { threshold: 0.5 }
   features: { kind: deadband, of: features, delta: 0.5 }

@@ -17,7 +17,7 @@ encoder:
       form: steps,
       backend: native,
     }
-audience: sink
+audience: { who: sink, grace: 0 s }
 protocols:
   e5-unaligned: { kind: resonance, threshold: 0, route: tree, vector: i8 }
   e5: { kind: resonance, threshold: 0, route: tree, vector: i8, alignment: { from: words, preloaded: true } }

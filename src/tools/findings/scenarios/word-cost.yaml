@@ -17,7 +17,7 @@ encoder:
       prompt: "query: ",
       form: steps,
     }
-audience: sink
+audience: { who: sink, grace: 0 s }
 show: [warmupEnergyJ, warmupBytes, alignmentS.max]
 protocols:
   unaligned: { kind: resonance, threshold: 0, route: tree, vector: i8 }

@@ -18,7 +18,7 @@ encoder:
   model: ../../../../../scenarios/data/bearing-envelope.json
   features:
     { statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }
-audience: { who: all, hops: 2 }
+audience: { who: all, hops: 2, grace: 0 s }
 verdict:
   by: lifetime
   require: [accuracy >= 90 %, pdr >= 95 %, p90 latency <= 3 s]

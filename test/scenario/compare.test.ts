@@ -142,7 +142,7 @@ describe("compare", () => {
 
   it.each([
     { set: ["radio=ble"], path: "compare" },
-    { set: ["nodes.placement=", "topology=line"], path: "compare" },
+    { set: ["nodes.placement=", "topology=line", "radio="], path: "compare" },
     { set: ["sensor=bearing", "encoder="], path: "compare" },
     { set: ["sensor=", "traffic={ kind: poisson, every: 1 min, size: 20 B }"], path: "compare" },
     { set: ["nodes.gateways=0", "audience=all"], path: "compare" },

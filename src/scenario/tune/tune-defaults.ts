@@ -87,15 +87,19 @@ export function placeholdersIn({ placeholders = [], settings }: Scenario): reado
 
 /** The overrides that remove a scenario's `tune` section and keep its defaults, so that a sweep simulates what `run` does. */
 export function overridesWithoutTuning(scenario: Scenario): readonly string[] {
-  const { tune, written, readable, unasked = [] } = scenario;
+  const { tune, written, readable, derived, unasked = [] } = scenario;
   if (tune === undefined) return [];
+  const placeholders = placeholdersIn(scenario);
+  // A threshold's placeholder is a share of the encoder's range, which must then be stated.
+  const hasShare = placeholders.some((path) => path.endsWith(".threshold"));
+  const ranges = hasShare ? derived.filter(({ path }) => path.endsWith("encoder.range")) : [];
   const valueAt = (path: string): unknown =>
     path.split(".").reduce<unknown>((part, key) => (isSettings(part) ? part[key] : undefined), readable);
   return [
     "tune=null",
-    ...unasked.map(({ path, value }) => `${path}=${toSweptValue(value)}`),
+    ...[...unasked, ...ranges].map(({ path, value }) => `${path}=${toSweptValue(value)}`),
     ...(written.routing === undefined && kindOf("", readable.routing) === "rpl" ? ["routing=rpl"] : []),
     ...((valueAt("radio.sleep.kind") ?? valueAt("radio.sleep")) === "off" ? ["radio.sleep=off"] : []),
-    ...placeholdersIn(scenario).map((path) => `${path}=${valueAt(path)}`),
+    ...placeholders.map((path) => `${path}=${valueAt(path)}`),
   ];
 }

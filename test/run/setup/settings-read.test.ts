@@ -138,7 +138,10 @@ const SCENARIOS: readonly string[][] = [
   ["nodes.currents={}", "nodes.draws=[{ steady: 1 mA }]", "nodes.groups=[{ who: leaves, currents: {} }]"],
   ["audience={ alarm: { rate: { change: 1, within: 9 s } }, perNode: [{ node: node-1 }] }", `faults=[${FAULTS}]`],
   ["audience={ alarm: { above: 60, hysteresis: 2 } }"],
-  ["sensor={ kind: episodes, every: 5 s, episode: { every: 1 min, lasts: 9 s } }"],
+  ["audience={ alarm: { above: 60 }, testAlarms: { at: 2 s } }", "faults=[{ who: node-1, at: 5 s }]"],
+  [
+    "sensor={ kind: episodes, every: 5 s, cycle: { amplitude: 1, every: 1 min }, episode: { every: 1 min, lasts: 9 s } }",
+  ],
   ...ifKind(
     "csv",
     ["sensor={ kind: csv, file: log.csv, format: {}, truth: { change: 1, hold: 9 s } }"],
@@ -148,7 +151,7 @@ const SCENARIOS: readonly string[][] = [
     "text",
     ...each(
       "sensor",
-      [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop], alarms: words }"],
+      [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop], alarms: words, endTime: timestamp }"],
       ...TEXTS,
     ),
   ),
@@ -231,6 +234,7 @@ const SCENARIOS: readonly string[][] = [
 /** Read by the loader, by studies, in their written form, or by neural encoders, which are slow to load. */
 const READ_ELSEWHERE = [
   "compare",
+  "resolved",
   "description",
   "epoch",
   "nodes.boardFrom",

@@ -68,7 +68,7 @@ describe("an explicit setting", () => {
     ["protocols.p.decimals=0", ["radio=lora", "protocols.p=lorawan"], ["protocols.p.payload=value"]],
     ["protocols.p.decimals=0", ["protocols.p=mqtt", "protocols.p.payload=binary"], ["protocols.p.payload=json"]],
     ["protocols.p.unit=furlongs", ["protocols.p=coap", "protocols.p.payload=binary"], ["protocols.p.payload=json"]],
-    ["protocols.p.unit=furlongs", ["protocols.p={ kind: mqtt, payload: json }", "radio=lora"], ["radio=ieee802154"]],
+    ["protocols.p.unit=furlongs", ["protocols.p=mqtt", "radio=lora"], ["radio=ieee802154", "protocols.p.payload=json"]],
     ["protocols.p.qos=2", ["protocols.p={ kind: mqtt, qos: 1 }", "radio=lora"], ["radio=ieee802154"]],
     [
       "protocols.p.inflightMessages=1",

@@ -19,6 +19,7 @@ protocols: { mqtt: , resonance: { threshold: 1 °C } }
 const OF_ROW = "protocols.resonance";
 const FLOOD = `${OF_ROW}.route=flood`;
 const ALIGNED = `${OF_ROW}.alignment={}`;
+const WITHOUT_MQTT = "protocols={ resonance: { threshold: 1 °C } }";
 const LORA = ["radio=lora", "duration=4 d"];
 
 /** The value that a scenario lists as derived; `undefined` if it lists none. */
@@ -46,7 +47,7 @@ describe("a derived value", () => {
     [
       "encoder.kind",
       [
-        "sensor={ kind: quantities, quantities: [{ name: t, range: [0, 9] }, { name: h, range: [0, 9] }], machine: { every: 1 min } }",
+        "sensor={ kind: quantities, quantities: [{ name: t, range: [0, 9] }, { name: h, range: [0, 9] }], machine: { every: 1 min, fault: { every: 1 h, lasts: 5 min } } }",
         `${OF_ROW}.threshold=0.1`,
       ],
       "level-bundle",
@@ -69,9 +70,9 @@ describe("a derived value", () => {
     [`${OF_ROW}.ttl`, [FLOOD, "nodes.gateways=2", "faults=[{ who: gateways, pick: 1, at: 2 h }]"], "failover"],
     [`${OF_ROW}.ttl`, [FLOOD, "nodes.gateways=2", "faults=[{ who: node-1, at: 2 h }]"], "auto"],
     ["nodes.gateways", ["audience=all"], 1],
-    ["nodes.gateways", ["audience=all", "protocols.mqtt=null"], undefined],
+    ["nodes.gateways", ["audience=all", WITHOUT_MQTT], undefined],
     ["radio.link", ["radio=wifi"], "access-point"],
-    ["radio.link", ["radio=wifi", "protocols.mqtt=null"], undefined],
+    ["radio.link", ["radio=wifi", WITHOUT_MQTT], undefined],
     ["radio.adaptive", LORA, true],
   ])("of %s with %j is %j", (path, set, value) => {
     const scenario = derivedScenarioOf(SITE, set);
@@ -108,10 +109,10 @@ describe.runIf(hasKind("csv"))("a log", () => {
   it("gives its period as the grace, and a range that covers its last reading too", () => {
     const values = [...Array.from({ length: 99 }, (_, i) => 20 + (i % 2) / 10), 90];
     const rows = values.map((value, i) => `${new Date(Date.UTC(2026, 0, 1, 0, 5 * i)).toISOString()},${value}`);
-    temporary.write("log.csv", ["time,value", ...rows].join("\n"));
+    temporary.write("log.csv", ["timestamp,value", ...rows].join("\n"));
     const set = [
       "duration=null",
-      "sensor={ kind: csv, file: log.csv }".replace("log.csv", `${temporary.folder}/log.csv`),
+      `sensor={ kind: csv, file: ${JSON.stringify(`${temporary.folder}/log.csv`)} }`,
     ];
     const { scenario } = loadScenario({ text: SITE }, { set });
     const [low, high] = scenario.settings.encoder.range;

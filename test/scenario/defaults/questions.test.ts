@@ -19,7 +19,7 @@ const MOVING =
   "nodes: { count: 4, placement: { kind: random, width: 50 m, height: 50 m }, mobility: { kind: gauss-markov, speed: 1 m/s } }";
 const TWO_GATEWAYS = "nodes: { count: 4, gateways: 2, placement: { kind: line, spacing: 30 m } }";
 const SOLAR = "{ solar: { panel: 0.1 W, latitude: 52 } }";
-const TEXTS = "sensor: { kind: text, machine: { every: 1 min } }";
+const TEXTS = "sensor: { kind: text, machine: { every: 1 min, fault: { every: 1 h, lasts: 5 min } } }";
 
 /** SITE with these sections replaced; one without a value is left out. */
 function siteWith(...lines: readonly string[]) {

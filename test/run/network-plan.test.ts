@@ -2,8 +2,14 @@ import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
 
 const simulate = (scenario: object) =>
-  run(loadScenario({ title: "A network", warmup: "0 s", traffic: { kind: "poisson", every: "30 s", size: "12 B" }, ...scenario }))
-    .result.protocols;
+  run(
+    loadScenario({
+      title: "A network",
+      warmup: "0 s",
+      traffic: { kind: "poisson", every: "30 s", size: "12 B" },
+      ...scenario,
+    }),
+  ).result.protocols;
 const grid = (count: number, spacing: string, gateways = 1) => ({
   count,
   gateways,

@@ -1,11 +1,12 @@
 // The texts that accompany a result: each protocol's `notes`, and the run's `assumptions` and `warnings`.
-import { describe, expect, it } from "vitest";
-import { run } from "../../src/run/run.ts";
+
 import { join } from "node:path";
+import { describe, expect, it } from "vitest";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
+import { run } from "../../src/run/run.ts";
 import { projects } from "../platform/node/user-modules/project.ts";
 import { hasKind } from "../support/kinds.ts";
-import { derivedScenarioOf, runText, scenarioOf } from "../support/scenarios.ts";
+import { runText, scenarioOf } from "../support/scenarios.ts";
 
 const project = projects();
 
@@ -38,7 +39,8 @@ describe("notes and assumptions of a result", () => {
 
   it("state correctly how many bytes more or less would change the frame count", () => {
     const frames = (topic: string) => {
-      const { notes } = runText(scenario({ protocols: `{ mqtt: { payload: json, topic: "${topic}", decimals: 2 } }` })).protocols.mqtt;
+      const { notes } = runText(scenario({ protocols: `{ mqtt: { payload: json, topic: "${topic}", decimals: 2 } }` }))
+        .protocols.mqtt;
       const [, count, nearby] = /segment in (\w+) frames?(.*?)\./.exec(notes.join()) ?? [];
       return {
         count,

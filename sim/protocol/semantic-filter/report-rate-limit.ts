@@ -9,8 +9,7 @@ import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock } from "../../host.ts";
 import type { AlarmLimits, ReportTimes } from "../framework/protocol-model.ts";
 import { TIMER } from "../framework/timers.ts";
-import type { AlarmContext } from "./crossings.ts";
-import { crossedLimitsOf, crossesLimit } from "./crossings.ts";
+import { type AlarmContext, crossedLimitsOf, crossesLimit } from "./crossings.ts";
 
 /** Our choice: delays the heartbeat so that a reading due at the same time replaces it. */
 const HEARTBEAT_GRACE_US = 1_000_000;

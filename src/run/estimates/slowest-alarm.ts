@@ -7,10 +7,8 @@ import { bisectFirst } from "../statistics/bisect.ts";
 import { type AlarmRule, estimateAlarms } from "./alarm-intervals.ts";
 import type { EventIntervals } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
-import type { EvaluationRules } from "./evaluation-rules.ts";
-import { type EvaluationInput, rulesFor } from "./evaluation-rules.ts";
-import type { SubscriberView } from "./event-matching.ts";
-import { matchEvents } from "./event-matching.ts";
+import { type EvaluationInput, type EvaluationRules, rulesFor } from "./evaluation-rules.ts";
+import { matchEvents, type SubscriberView } from "./event-matching.ts";
 
 export type SlowestAlarm = {
   readonly node: string;

@@ -4,10 +4,8 @@ import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/d
 import { count } from "../../../models/base/number-format.ts";
 import type { Codeword } from "../../../models/base/sample-encoder.ts";
 import { ReportRule } from "../../../sim/protocol/baseline/report-rule.ts";
-import type { SemanticFilterRule } from "../../../sim/protocol/semantic-filter/semantic-filter.ts";
-import { exceedsThreshold } from "../../../sim/protocol/semantic-filter/semantic-filter.ts";
+import { exceedsThreshold, type SemanticFilterRule } from "../../../sim/protocol/semantic-filter/semantic-filter.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import type { BuiltWorld } from "./world.ts";
 
 export function coarserFilterWarnings({ vectors, settings }: Scenario): Diagnostic[] {
   return (vectors?.coarser ?? []).flatMap(({ protocol, dimensions, neededDimensions, deadband }) => {
@@ -23,14 +21,15 @@ const EQUAL_SHARE = 0.1;
 
 /** Tries a threshold that was moved between two steps of a log against the deadband that it stands for. */
 export function compareOnLog(
-  { sampled }: Pick<BuiltWorld, "sampled">,
+  readings: Iterable<number>,
   rule: SemanticFilterRule,
   deadband: number,
 ): { readonly equalDeadband?: number; readonly diagnostics: readonly Diagnostic[] } {
   const plain = new ReportRule(deadband);
   const updates = { plain: 0, own: 0 };
   let last: Codeword | undefined;
-  for (const value of sampled().values.filter(Number.isFinite)) {
+  for (const value of readings) {
+    if (!Number.isFinite(value)) continue;
     const state = rule.encoder.encode(value, 0);
     if (exceedsThreshold(rule, state, last)) [last, updates.own] = [state, updates.own + 1];
     if (!plain.isDue(value)) continue;

@@ -2,8 +2,7 @@
 
 import { STEPS_FOR_EQUAL } from "../../../models/base/encoder.ts";
 import { type Board, ramBytesOf } from "../../../models/board/board.ts";
-import type { ReadingSummary } from "../../../models/sensor/reading-summary.ts";
-import { coveringRange } from "../../../models/sensor/reading-summary.ts";
+import { coveringRange, type ReadingSummary } from "../../../models/sensor/reading-summary.ts";
 import { solvableDimensions } from "../../../sim/protocol/resonance/alignment/alignment-network.ts";
 import { builtInCatalogues } from "../built-in-catalogues.ts";
 import type { FreeSettings } from "../description.ts";

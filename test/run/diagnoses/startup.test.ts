@@ -75,7 +75,12 @@ describe("a wait for first estimates", () => {
   });
 
   it("is named where it sets the warm-up for late subscribers", () => {
-    const { values, text } = warningOf(...FILTER, "nodes.bootSpread=5 min", "audience=all", "protocols.resonance.ttl=3");
+    const { values, text } = warningOf(
+      ...FILTER,
+      "nodes.bootSpread=5 min",
+      "audience=all",
+      "protocols.resonance.ttl=3",
+    );
     expect(values.reason).toBe("boot");
     expect(values.suggestedWarmupS).toBeGreaterThan(600);
     expect(text).toContain("estimate");

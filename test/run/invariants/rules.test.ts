@@ -12,7 +12,9 @@ import { AREA, NEVER_FORWARDS, NEVER_LOCKS, rulesModule, SITE, STICKS } from "..
 
 const project = projects();
 const load = (rules: string, set: string[]) =>
-  loadScenario(join(project({ "s.yaml": SITE, "rules.ts": rules }), "s.yaml"), { set: ["routing=known", "warmup=0 s", ...set] });
+  loadScenario(join(project({ "s.yaml": SITE, "rules.ts": rules }), "s.yaml"), {
+    set: ["routing=known", "warmup=0 s", ...set],
+  });
 const check = (rules: string, ...set: string[]) => run(load(rules, set), { isChecked: true }).result.protocols.lab;
 const OUTAGE = "faults=[{ who: all, at: 2 min, for: 1 min, memory: kept }]";
 const ONLY_EXTREMES = rulesModule("shouldSend: ({ value }) => value > 150");

@@ -151,7 +151,10 @@ const SCENARIOS: readonly string[][] = [
     "text",
     ...each(
       "sensor",
-      [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop], alarms: words, endTime: timestamp }"],
+      [
+        `{ kind: text, ${MACHINE} }`,
+        "{ kind: text, file: log.csv, event: event, eventValues: [stop], alarms: words, endTime: timestamp }",
+      ],
       ...TEXTS,
     ),
   ),

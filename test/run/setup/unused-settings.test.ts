@@ -126,7 +126,12 @@ describe("an explicit setting", () => {
 
 describe("a sweep", () => {
   const warningsOf = (...set: string[]) => {
-    const plan = planStudyFromText(`${TEXT}radio: { listening: lpl }`, { file: "test.yaml", seed: undefined, set, seeds: 1 });
+    const plan = planStudyFromText(`${TEXT}radio: { listening: lpl }`, {
+      file: "test.yaml",
+      seed: undefined,
+      set,
+      seeds: 1,
+    });
     const study = { ...plan.header(plan.seeds, "code", undefined), arms: [], failures: [] };
     return withDiagnostics(study, new DiagnosticTally()).diagnostics;
   };

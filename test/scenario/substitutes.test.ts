@@ -65,7 +65,7 @@ it.each(["thread", "lorawan"])("shows lines that run on a topology in place of t
 });
 
 it.each(["star", { kind: "star" }])("shows lines that run in place of the topology %j", (topology) => {
-  expectRemedyToRun({ ...SITE, nodes: { count: 2 } }, { topology });
+  expectRemedyToRun({ ...SITE, radio: undefined, nodes: { count: 2 } }, { topology });
 });
 
 it("shows lines that place a single node", () => {

@@ -128,6 +128,15 @@ export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband
   return { sizes, coarser };
 }
 
+/** Whether a `level-hdc` can equal a deadband: with its own size, or with one that is derived. */
+export function canEqual(encoder: FreeSettings, value: WrittenDeadband["value"]): boolean {
+  const scale = readScale({ value, path: [] }, encoder);
+  if (Array.isArray(scale)) return false;
+  return (encoder.dimensions ?? encoder.levels) === undefined
+    ? dimensionsFor(scale, STEPS_FOR_EQUAL) <= DIMENSIONS_MAX
+    : dimensionsFor(scale, STEPS_MIN) <= 2 * scale.steps;
+}
+
 /** Fills in a row's size, and returns it. @param limit the most dimensions that its boards can handle */
 function sizeVector(site: Site, { name }: Row, scale: Scale | undefined, limit: number): number {
   const usual = Math.min(USUAL_DIMENSIONS_MAX, limit);

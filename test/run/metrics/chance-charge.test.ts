@@ -40,12 +40,16 @@ const ONE_BUSY = EQUAL.with(0, 3);
 const GRADED = EQUAL.map((_, node) => 1 + node / 250);
 
 describe("the highest corrected charge", () => {
-  it.each([
-    ["equal nodes", EQUAL, 0.07],
-    ["nodes with graded loads", GRADED, 0.045],
-  ])("loses much of its bias among %s, which it has without the correction", (_, loads, biasMax) => {
-    expect(Math.abs(biasOf(estimateChanceC, loads))).toBeLessThan(biasMax);
-    expect(biasOf(uncorrected, loads)).toBeGreaterThan(biasMax);
+  it("loses much of its bias among equal nodes, which it has without the correction", () => {
+    expect(Math.abs(biasOf(estimateChanceC, EQUAL))).toBeLessThan(0.07);
+    expect(biasOf(uncorrected, EQUAL)).toBeGreaterThan(0.14);
+  });
+
+  // Most of the spread is real here, so the correction is small.
+  it("loses some of its bias among nodes with graded loads, and is not too low", () => {
+    const bias = biasOf(estimateChanceC, GRADED);
+    expect(bias).toBeGreaterThan(0);
+    expect(bias).toBeLessThan(biasOf(uncorrected, GRADED));
   });
 
   it("stays that of one busy node among many quiet ones, unlike with a correction that levels all", () => {

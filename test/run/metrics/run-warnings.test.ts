@@ -8,7 +8,7 @@ duration: 20 min
 warmup: 3 min
 nodes: { count: 3, placement: { kind: grid, spacing: 10 m } }
 sensor: { kind: vibration, every: 10 s }
-protocols: { coap: { batch: 3 min } }
+protocols: { coap: { batch: 3 min, payload: json } }
 `;
 
 describe("messages with more fragments than the queue holds", () => {

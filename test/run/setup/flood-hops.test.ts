@@ -42,7 +42,7 @@ describe("the derived hop limit", () => {
       "{ kind: points, gateways: [[0 m, 0 m], [350 m, 0 m]], nodes: [[70 m, 0 m], [140 m, 0 m], [210 m, 0 m], [280 m, 0 m]] }";
     const site = [
       "topology=null",
-      `nodes={ placement: ${ends} }`,
+      `nodes={ count: 4, gateways: 2, placement: ${ends} }`,
       "radio.listening=always-on",
       "channel.pathLoss.shadowing=0 dB",
     ];

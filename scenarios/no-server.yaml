@@ -17,7 +17,7 @@ encoder: # dealt to the nodes in turn
   - { kind: trained, dimensions: 24, weights: ternary, seed: 3, filters: [8, 12, 12], steps: 2000, model: ./data/bearing-encoder-3.json }
 # Shadowing makes some links long: at 0 dBm, three hops span hundreds of nodes, too many to flood.
 # Hence the lower power, two hops, and the counter rule. The TTL leaves one hop for detours.
-audience: { who: all, hops: 2 }
+audience: { who: all, hops: 2, grace: 0 s }
 protocols:
   shared-encoder:
     kind: resonance

@@ -15,11 +15,11 @@ radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: stee
 channel: { environment: factory, loss: { kind: gilbert-elliott, rate: 5 %, burst: 200 ms } }
 battery: cr2032
 sensor: { kind: text, machine: { every: 5 min, matter: 1 h, fault: { every: 4 h, lasts: 20 min } } }
-audience: sink
+audience: { who: sink, grace: 0 s }
 show: [energyByStateJ.idleListening, energyByStateJ.receive, acceleratorJ] # the largest uses of energy
 protocols:
-  mqtt: { title: MQTT (plain) }
-  mqtt-masked: { kind: mqtt-deadband, title: MQTT (masked), delta: 0, numbers: false }
+  mqtt: { title: MQTT (plain), payload: json }
+  mqtt-masked: { kind: mqtt-deadband, title: MQTT (masked), delta: 0, numbers: false, payload: json }
   letters:
     kind: resonance
     title: Resonance (letters)

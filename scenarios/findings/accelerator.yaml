@@ -12,6 +12,7 @@ battery: cr2032
 sensor: { kind: text, machine: { every: 10 s, matter: 10 min, fault: { every: 7 d, lasts: 4 h } } }
 # Each text's vector is the number of its topic, as five signs. Every model thus sends the same messages, and only its cost differs.
 encoder: { kind: table, file: ../data/machine-topics.csv, weights: ternary, operations: 1000000, size: 10417 B }
+audience: { grace: 0 s }
 protocols:
   resonance: { threshold: 0.2 }
 sweep:

@@ -22,6 +22,7 @@ encoder:
 verdict: # accuracy takes the place of the limits on error and missed alarms
   by: lifetime
   require: [accuracy >= 90 %, pdr >= 95 %, p90 latency <= 3 s]
+audience: { grace: 0 s }
 protocols:
   resonance: { threshold: 0.5 }
   features: { kind: deadband, of: features, delta: 0.5 }

@@ -12,7 +12,7 @@ channel: { environment: factory }
 battery: cr2032
 sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 1 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
-audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz], hysteresis: 0 Hz }, grace: 60 s }
 reporting: { silence: 15 min }
 faults:
   - { who: gateway-1, at: 120 min }

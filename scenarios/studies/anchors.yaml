@@ -13,7 +13,7 @@ encoder:
   - { kind: trained, dimensions: 16, weights: ternary, model: ../data/bearing-encoder.json }
   - { kind: trained, dimensions: 32, weights: int8, seed: 2, filters: [12, 12], hidden: [48], steps: 1500, model: ../data/bearing-encoder-2.json }
   - { kind: trained, dimensions: 24, weights: ternary, seed: 3, filters: [8, 12, 12], steps: 2000, model: ../data/bearing-encoder-3.json }
-audience: all
+audience: { who: all, grace: 0 s }
 protocols:
   none: { kind: resonance, threshold: 0.1, vector: i8, ttl: 1 }
   vectors: { kind: resonance, threshold: 0.1, vector: i8, ttl: 1, alignment: { from: vectors, preloaded: true, residual: 2 } }

@@ -8,7 +8,7 @@ seed: bearing-radios
 duration: 4 h
 warmup: 2 min
 nodes: { count: 6, gateways: 1, placement: { kind: grid, spacing: 5 m } }
-radio: ieee802154
+radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
 channel: { environment: factory }
 battery: cr2032
 sensor: { kind: bearing, every: 20 s }

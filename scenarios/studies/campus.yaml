@@ -19,7 +19,7 @@ sensor:
   noise: 2 Hz
   episode: { every: 4 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
-audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
+audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz], hysteresis: 0 Hz } }
 verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]

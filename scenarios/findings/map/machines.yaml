@@ -19,7 +19,7 @@ encoder:
   kind: trained
   model: ../../data/bearing-envelope.json
   features: { statistics: false, bands: [[16 Hz, 39 Hz]], envelope: [[23 Hz, 30 Hz], [83 Hz, 108 Hz], [126 Hz, 162 Hz]] }
-audience: { who: all, hops: 2 }
+audience: { who: all, hops: 2, grace: 0 s }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 verdict:
   by: lifetime

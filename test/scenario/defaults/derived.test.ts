@@ -4,6 +4,7 @@ import { stringify } from "yaml";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { valueAt } from "../../../src/scenario/shape.ts";
+import { checkFind, loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { derivedScenarioOf } from "../../support/scenarios.ts";
@@ -142,4 +143,16 @@ describe("a stored scenario", () => {
     expect([readable.resolved, again.derived]).toEqual([true, []]);
     expect(again.settings).toEqual(settings);
   });
+});
+
+it("a remedy that lengthens the run also states a derived warm-up, which would grow with it", () => {
+  const text = `${SITE}find: { sensor.every: [1 min, 1 h] }\n`;
+  const problemsOf = (set) => {
+    const sweep = loadSweep(text, { file: "a.yaml", set });
+    return sweep.problems ?? checkFind(sweep, derivedScenarioOf(text, set));
+  };
+  const [{ hint }] = problemsOf(["duration=1 h"]);
+  const remedy = Array.from(hint.matchAll(/(duration|warmup): (\S+ \w+)/gu), ([, key, value]) => `${key}=${value}`);
+  expect(problemsOf(remedy)).toEqual([]);
+  expect(problemsOf(remedy.slice(0, 1))).toHaveLength(1);
 });

@@ -55,7 +55,10 @@ describe("a mobility module", () => {
 
 describe("mobility", () => {
   it("needs a placement", () => {
-    const loaded = parseScenario({ data: { ...BASE, radio: null, nodes: { count: 2, mobility: WALK } } }, { file: "s.yaml" });
+    const loaded = parseScenario(
+      { data: { ...BASE, radio: null, nodes: { count: 2, mobility: WALK } } },
+      { file: "s.yaml" },
+    );
     expect(loaded).toMatchObject({ problems: [{ hint: expect.stringContaining("placement") }] });
   });
 

@@ -4,7 +4,7 @@ import type { Parameter, Parameters, VariantCatalogue } from "../../../models/ba
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "../description.ts";
 import type { Scenario } from "../resolved.ts";
-import { isSettings } from "../shape.ts";
+import { isSettings, sectionOf } from "../shape.ts";
 import { BROKER_PROTOCOLS, kindOf, MESH_PROTOCOLS, SERVER_PROTOCOLS } from "../short-forms.ts";
 import { toSweptValue } from "../sweep/format-value.ts";
 
@@ -90,8 +90,10 @@ export function overridesWithoutTuning(scenario: Scenario): readonly string[] {
   const { tune, written, readable, derived, unasked = [] } = scenario;
   if (tune === undefined) return [];
   const placeholders = placeholdersIn(scenario);
-  // A threshold's placeholder is a share of the encoder's range, which must then be stated.
-  const hasShare = placeholders.some((path) => path.endsWith(".threshold"));
+  // Without a search, a threshold that is a share of the encoder's range needs that range stated.
+  const hasShare =
+    placeholders.some((path) => path.endsWith(".threshold")) ||
+    Object.values(sectionOf(written.protocols)).some((entry) => typeof sectionOf(entry).threshold === "number");
   const ranges = hasShare ? derived.filter(({ path }) => path.endsWith("encoder.range")) : [];
   const valueAt = (path: string): unknown =>
     path.split(".").reduce<unknown>((part, key) => (isSettings(part) ? part[key] : undefined), readable);

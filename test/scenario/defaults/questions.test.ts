@@ -45,10 +45,14 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
   ["protocols.resonance.threshold", ["sensor: vibration", "protocols: [resonance]"], true],
   ...["range: [49 Hz, 51 Hz]", "range: [0 Hz, 100000 Hz]", "dimensions: 8"].map(
     (encoder) =>
-      ["protocols.resonance.threshold", [`encoder: { kind: level-hdc, ${encoder} }`, "protocols: [resonance]"], true] as const,
+      [
+        "protocols.resonance.threshold",
+        [`encoder: { kind: level-hdc, ${encoder} }`, "protocols: [resonance]"],
+        true,
+      ] as const,
   ),
-  ["protocols.resonance.threshold", ["protocols: { resonance: { threshold: 0.1 } }"], false],
-  ["protocols.resonance.threshold", ["sensor: vibration", "protocols: { resonance: { threshold: 0.1 } }"], false],
+  ["protocols.resonance.threshold", ["protocols: { resonance: { threshold: 0.1 } }"], true],
+  ["protocols.resonance.threshold", ["sensor: vibration", "protocols: { resonance: { threshold: 0.1 } }"], true],
   [
     "protocols.own.threshold",
     ["sensor: vibration", "protocols: { own: { kind: resonance, encoder: level-hdc } }"],

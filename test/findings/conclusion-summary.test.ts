@@ -11,6 +11,7 @@ import { sweepHere } from "../support/threads-here.ts";
 const SCENARIO = `
 title: A fine and a coarse filter
 duration: 15 min
+warmup: 0 s
 nodes: { count: 2, placement: { kind: grid, spacing: 5 m } }
 radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
 battery: cr2032

@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { loadScenario, run, sweep } from "../../../src/index.ts";
 import { ALARM_DELAY, findMetric } from "../../../src/run/metrics/registry.ts";
 import { build, partOf } from "../../../src/run/setup/build.ts";
@@ -6,9 +6,9 @@ import { surveyRoutes } from "../../../src/run/setup/surveyed-routes.ts";
 import { concludeStudy, findObstacle } from "../../../src/study/conclusion/index.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
-import { logOf, logs, ONE_NODE, QUIET, resultOf, slowestOf } from "./site.ts";
+import { logFolder, ONE_NODE, QUIET, resultOf, slowestOf } from "./site.ts";
 
-afterAll(() => logs.remove());
+const { logs, logOf } = logFolder();
 
 const limitsOf = (result: ReturnType<typeof resultOf>) => result.conclusion.groups[0].protocols[0].limits;
 

@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
-import { afterAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { loadScenario } from "../../../src/index.ts";
 import { build } from "../../../src/run/setup/build.ts";
-import { logOf, logs, ONE_NODE, resultOf, slowestOf } from "./site.ts";
+import { logFolder, ONE_NODE, resultOf, slowestOf } from "./site.ts";
 
-afterAll(() => logs.remove());
+const { logOf } = logFolder();
 
 /** It warms by 0.05 a minute through the limit of 30, and cools again. */
 const RAMP = Array.from({ length: 160 }, (_, i) => Number((27.23 + 0.05 * Math.min(i, 160 - i)).toFixed(2)));

@@ -1,13 +1,18 @@
 /** A small site with an alarm, and logs to replay on it. */
+import { afterAll } from "vitest";
 import { loadScenario, run } from "../../../src/index.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
-export const logs = temporaryFolder();
-
-/** Writes readings that are a minute apart, and returns the sensor that replays them. */
-export function logOf(name: string, values: readonly number[]) {
-  const rows = values.map((value, i) => `${new Date(Date.UTC(2026, 0, 1, 0, i)).toISOString()},${value}\n`);
-  return { kind: "csv", file: logs.write(`${name}.csv`, `timestamp,value\n${rows.join("")}`) };
+/** A folder for the logs of one test file. Test files share this module, so they cannot share one folder. */
+export function logFolder() {
+  const logs = temporaryFolder();
+  afterAll(() => logs.remove());
+  /** Writes readings that are a minute apart, and returns the sensor that replays them. */
+  function logOf(name: string, values: readonly number[]) {
+    const rows = values.map((value, i) => `${new Date(Date.UTC(2026, 0, 1, 0, i)).toISOString()},${value}\n`);
+    return { kind: "csv", file: logs.write(`${name}.csv`, `timestamp,value\n${rows.join("")}`) };
+  }
+  return { logs, logOf };
 }
 
 export const ONE_NODE = {

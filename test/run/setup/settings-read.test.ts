@@ -27,7 +27,8 @@ const FILES: { readonly [name: string]: string } = {
   "tracks.txt": "0 0 0 9 9 0",
   "signal.csv": "who,x,state\na,1,on\na,2,off\nb,1,on\nb,2,off\n",
   "vectors.csv": "text,u,v\non,1,-1\noff,-1,1\n",
-  "reports.csv": "timestamp,node,text,event,end\n2026-01-01T00:00:00Z,a,on,no,\n2026-01-01T00:00:05Z,a,off,stop,2026-01-01T00:00:06Z\n",
+  "reports.csv":
+    "timestamp,node,text,event,end\n2026-01-01T00:00:00Z,a,on,no,\n2026-01-01T00:00:05Z,a,off,stop,2026-01-01T00:00:06Z\n",
   "log.csv": "timestamp,value,a,text,event\n2026-01-01T00:00:00Z,1,1,on,no\n2026-01-01T00:00:05Z,2,2,off,stop\n",
 };
 
@@ -151,10 +152,7 @@ const SCENARIOS: readonly string[][] = [
     "text",
     ...each(
       "sensor",
-      [
-        `{ kind: text, ${MACHINE} }`,
-        "{ kind: text, file: log.csv, event: event, eventValues: [stop], alarms: words }",
-      ],
+      [`{ kind: text, ${MACHINE} }`, "{ kind: text, file: log.csv, event: event, eventValues: [stop], alarms: words }"],
       ...TEXTS,
     ),
   ),

@@ -39,7 +39,7 @@ const RADIO = `title: Radio
 seed: radio
 duration: 1 s
 nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }
-radio: ieee802154
+radio: { listening: lpl }
 sensor: { kind: vibration }
 protocols: { send-all: }
 `;
@@ -309,7 +309,7 @@ describe("a node's output", () => {
 it.each([
   ["latent-stream", "precision: i8", "precision: f16"],
   ["latent-stream", "transport: tcp, seal: true", "transport: udp, seal: false"],
-  ["resonance", "framing: v-frame", "framing: protobuf"],
+  ["resonance, threshold: 0.35", "framing: v-frame", "framing: protobuf"],
 ])("a %s with %s gets the settings for a published receiver", (kind, settings, needed) => {
   const planWith = (more: string) =>
     planNode({ file, set: [`protocols={ p: { kind: ${kind}, ${more} } }`], seed: undefined }, "node-1", "p");

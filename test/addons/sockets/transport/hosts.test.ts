@@ -58,10 +58,11 @@ describe("a host on real sockets", () => {
     const kinds = Object.keys(builtInCatalogues.protocols).filter((kind) => !/^(asking|label-on-change)$/.test(kind));
     const needed: Record<string, string> = {
       deadband: "{ delta: 5 Hz }",
+      resonance: "{ threshold: 0.35 }",
       inference: "{ machines: [node-1, gateway] }",
     };
     const settings = kinds.map(
-      (kind) => `  ${kind}: ${needed[/deadband|prediction/.test(kind) ? "deadband" : kind] ?? ""}\n`,
+      (kind) => `  ${kind}: ${needed[/deadband|prediction/.test(kind) ? "deadband" : kind.split("-")[0]] ?? ""}\n`,
     );
     const file = temporary.write("each.yaml", SCENARIO + settings.join(""));
     const opened = openScenario({ file, set: [], seed: undefined });

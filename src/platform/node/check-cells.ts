@@ -21,6 +21,8 @@ const MAX_CELLS = 10_000;
 const MAX_NODES = 250_000;
 /** Nodes with positions also count by pairs: the path loss of this many takes about as long as setting up a node. */
 const PAIRS_PER_NODE = 50;
+/** Loading and setting up a protocol takes about as long as this many nodes. */
+const NODES_PER_PROTOCOL = 100;
 /** A cell is invalid if it fails with this many seeds; some set-up errors depend on the positions drawn. Our choice. */
 const SEEDS_TRIED = 3;
 /** Further problems seldom have another cause. */
@@ -94,7 +96,7 @@ export function checkCells(
       const { world, parts } = built;
       const { length } = world.nodes;
       const pairs = scenario.settings.topology === undefined ? (length * (length - 1)) / 2 : 0;
-      nodes += (parts?.length ?? 1) * (length + pairs / PAIRS_PER_NODE);
+      nodes += (parts?.length ?? 1) * (length + pairs / PAIRS_PER_NODE) + names.length * NODES_PER_PROTOCOL;
       return [];
     } catch (error) {
       return [setupProblem(request, opened.scenario, error)];

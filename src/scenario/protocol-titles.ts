@@ -40,10 +40,13 @@ export function withoutTitles<Form extends { readonly protocols?: unknown }>(for
   return { ...form, protocols: Object.fromEntries(entries) };
 }
 
+/** Whether a name has no line break or other control character, which a table could not show. */
+export const isOneLine = (name: string): boolean => !/[\p{Cc}\p{Zl}\p{Zp}]/u.test(name);
+
 /** Returns an error for each title of a decoded scenario that does not fit a table. */
 export function checkTitles(decoded: { readonly protocols: unknown }): InvalidSetting[] {
   const expected = `a title of 1 to ${MAX_TITLE_LENGTH} characters on one line`;
   return listTitles(decoded)
-    .filter(([, title]) => title === "" || [...title].length > MAX_TITLE_LENGTH || /[\p{Cc}\p{Zl}\p{Zp}]/u.test(title))
+    .filter(([, title]) => title === "" || [...title].length > MAX_TITLE_LENGTH || !isOneLine(title))
     .map(([name]) => ({ path: ["protocols", name, "title"], about: "value", expected }));
 }

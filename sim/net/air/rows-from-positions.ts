@@ -5,6 +5,7 @@
  */
 
 import { fromDecibel } from "../../../models/base/maths.ts";
+import { SettingError } from "../../../models/base/setting-error.ts";
 import { sumBy } from "../../../models/base/sums.ts";
 import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
@@ -125,6 +126,7 @@ export function buildRowsFromPositions(field: PositionedField): RadioRows {
   const weights = powersDbm.map((dbm) => (dbm === transmitPowerDbm ? 1 : fromDecibel(dbm - transmitPowerDbm)));
   const { belowNoiseDb, rangeM } = cutOffOf(field);
   const cells = new SpatialGrid(positions, weights, rangeM);
+  checkLinkCount(field, cells, belowNoiseDb);
   const farMw = new Float64Array(positions.length);
   const meanMw = memoiseByDistance((distance) => fromDecibel(transmitPowerDbm - pathLoss.meanLossDb(distance)));
   return buildRows({
@@ -132,6 +134,33 @@ export function buildRowsFromPositions(field: PositionedField): RadioRows {
     pairsOf: pairsNearby({ ...field, powersDbm, weights }, belowNoiseDb, cells, meanMw, farMw),
     farFieldMw: (node) => culling.activity * (farMw[node] + cells.farFieldMw(node, meanMw)),
   });
+}
+
+/** Building this many links takes about 2 GB. Our choice: 10,000 nodes that all hear each other. */
+const LINKS_MAX = 100e6;
+/** The links of this many nodes stand for those of all. */
+const SAMPLED_NODES = 64;
+
+/** @throws SettingError if the field would have too many links */
+function checkLinkCount(field: PositionedField, cells: SpatialGrid, belowNoiseDb: number): void {
+  const { positions, pathLoss, transmitPowerDbm, noiseDbm } = field;
+  if (positions.length ** 2 <= LINKS_MAX) return;
+  let sampledLinks = 0;
+  for (let sample = 0; sample < SAMPLED_NODES; sample++) {
+    const node = Math.floor((sample * positions.length) / SAMPLED_NODES);
+    for (const other of cells.nearbyNodes(node)) {
+      const powerDbm = transmitPowerDbm - pathLoss.meanLossDb(distanceM(positions[node], positions[other]));
+      if (powerDbm > noiseDbm[other] - belowNoiseDb) sampledLinks++;
+    }
+  }
+  const links = (sampledLinks / SAMPLED_NODES) * positions.length;
+  if (links > LINKS_MAX)
+    throw new SettingError({
+      path: ["nodes", "placement"],
+      found: `a site with about ${Math.round(links / 1e6)} million links`,
+      expected: `at most ${LINKS_MAX / 1e6} million`,
+      hint: "use fewer nodes, place them further apart, or lower radio.txPower",
+    });
 }
 
 /** The level below which links are omitted, and the distance beyond which none is examined; infinite without culling. */

@@ -6,7 +6,7 @@ import { sha256Hex } from "../../run/store/sha256.ts";
 import { replaceFile } from "./fs-helpers.ts";
 import { tryRead } from "./try-read.ts";
 
-const LEDGER_FILE = ".resonance.json";
+export const LEDGER_FILE = ".resonance.json";
 const ABOUT = "Files written here by resonance-sim, with their SHA-256 hashes. It never overwrites other files.";
 
 /** Accepted content hashes by relative path. */

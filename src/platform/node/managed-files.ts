@@ -2,6 +2,7 @@
  * Tracks the files that this program writes to a shared folder (such as `--out .`). A ledger of content hashes ensures that files written
  * or changed by the user are never overwritten.
  */
+
 import { existsSync, realpathSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type FolderFiles, isInputCopy } from "../../run/store/result-folder.ts";
@@ -11,7 +12,7 @@ import { SweepStoreError } from "../../study/store/store-connection.ts";
 import { isLegacyStore, isStoreFile, RESULTS_FILE } from "../../study/store/store-file.ts";
 import { STUDY_FILES } from "../../study/store/study-files.ts";
 import { makeFolder, replaceFile } from "./fs-helpers.ts";
-import { type FileHashes, hashOf, isForeign, readLedger, writeLedger } from "./ledger.ts";
+import { type FileHashes, hashOf, isForeign, LEDGER_FILE, readLedger, writeLedger } from "./ledger.ts";
 import { systemReason } from "./system-reason.ts";
 
 /** Early versions kept no ledger. Their folders are recognised by sweep or `advise` results, and their files by name. */
@@ -30,6 +31,10 @@ export function claimFiles(folder: string, paths: readonly string[], input?: str
   const ledger = readLedger(folder) ?? legacyLedger(folder, input);
   const differing = targets.filter((path) => isForeign(folder, path, ledger));
   const foreign = differing.length > 0 && isLegacyStore(join(folder, RESULTS_FILE)) ? [] : differing;
+  if (foreign.length > 0 && readLedger(folder) === undefined && existsSync(join(folder, LEDGER_FILE)))
+    throw new SweepStoreError(
+      `Nothing was written to ${folder}: ${LEDGER_FILE}, which lists the files that resonance may replace there, is damaged. Restore it, or name another folder with --out.`,
+    );
   if (foreign.length > 0) {
     const listed = foreign.length > 3 ? [...foreign.slice(0, 3), `${foreign.length - 3} more`] : foreign;
     throw new SweepStoreError(

@@ -96,8 +96,9 @@ export function fitThresholds(
     if (Array.isArray(scale)) return scale;
     const fitted = fitFilter(scale, keepsEncoders);
     if (fitted === undefined) {
-      const expected = `a change of at least ${STEPS_MIN} of the encoder's ${scale.steps} steps`;
-      const hint = `write encoder.dimensions: ${dimensionsFor(scale, STEPS_MIN)} or more, without levels, or narrow encoder.range`;
+      const least = printQuantity("sensor", roundUp((STEPS_MIN * (scale.high - scale.low)) / scale.steps), scale.unit);
+      const expected = `at least ${least}, which is ${STEPS_MIN} of the encoder's ${scale.steps} steps`;
+      const hint = "raise it or encoder.dimensions, without levels, or narrow encoder.range";
       return [{ path: written.path, about: "value", found: String(written.value), expected, hint }];
     }
     const moved = written.movedFrom !== undefined && { deadband: written.movedFrom };
@@ -109,6 +110,12 @@ export function fitThresholds(
     root.protocols = { ...(root.protocols as FreeSettings), [name]: fittedEntry };
   }
   return [];
+}
+
+/** Rounds a positive number up to three significant digits. */
+export function roundUp(value: number): number {
+  const rounded = Number(value.toPrecision(3));
+  return rounded >= value ? rounded : Number((rounded + 10 ** (Math.floor(Math.log10(value)) - 2)).toPrecision(3));
 }
 
 /** The encoder that a protocol uses, as written: its own, or the scenario's with its size. */

@@ -14,6 +14,7 @@ import {
   dimensionsFor,
   encoderOf,
   readScale,
+  roundUp,
   type Scale,
   STEPS_MIN,
   type WrittenDeadband,
@@ -173,10 +174,4 @@ function tooFine({ path }: WrittenDeadband, { low, high, unit }: Scale): Invalid
   const least = printQuantity("sensor", finestDeadband(low, high), unit);
   const expected = `at least ${least}, since a finer change needs a vector of over ${DIMENSIONS_MAX} bits`;
   return { path, about: "value", expected, hint: "raise it, or write a narrower encoder.range" };
-}
-
-/** Rounds a positive number up to three significant digits. */
-function roundUp(value: number): number {
-  const rounded = Number(value.toPrecision(3));
-  return rounded >= value ? rounded : Number((rounded + 10 ** (Math.floor(Math.log10(value)) - 2)).toPrecision(3));
 }

@@ -6,7 +6,13 @@ import type { SimulationGroup, SimulationOutcome } from "../job.ts";
 import type { Parameters } from "../study.ts";
 import { storeAlarmOutcomes } from "./alarm-outcomes.ts";
 import type { ArmSettings, KeyedSettings, WorldSettings } from "./cache-keys.ts";
-import { checkColumns, resultChecksum, writeColumnsChecksum, writePlanChecksum } from "./checksums.ts";
+import {
+  checkColumns,
+  resultChecksum,
+  translateCorruptionError,
+  writeColumnsChecksum,
+  writePlanChecksum,
+} from "./checksums.ts";
 import { visitNumbers } from "./flat-metrics.ts";
 import { missingJobs } from "./missing-jobs.ts";
 import { countPlanCells, type PlanGrid } from "./plan-cells.ts";
@@ -45,7 +51,8 @@ function openSweepDatabase(path: string, access: StoreAccess): DatabaseSync {
     }
   } catch (error) {
     db.close();
-    if (error instanceof SweepStoreError) throw error;
+    const translated = translateCorruptionError(error, path);
+    if (translated instanceof SweepStoreError) throw translated;
     throw new SweepStoreError(`${path} cannot be used for results: ${(error as Error).message}.`);
   }
   return db;

@@ -43,6 +43,13 @@ describe("managed files in a shared folder", () => {
     expect(read("outside.svg")).toBe("1");
   });
 
+  it("are not blamed for a damaged ledger", () => {
+    writeManaged(base, { "a.svg": "1" });
+    write(".resonance.json", read(".resonance.json").slice(0, 20));
+    expect(() => writeManaged(base, { "a.svg": "2" })).toThrow(".resonance.json");
+    expect(read("a.svg")).toBe("1");
+  });
+
   it("are replaced repeatedly, until the user edits them", () => {
     write("notes.txt", "precious");
     claimFiles(base, NAMES);

@@ -79,5 +79,8 @@ export function refuseProblems(problems: readonly ScenarioProblem[]): Refusal {
 
 /** The scenario's text with its overrides written into it. */
 export function textWithOverrides({ scenario, set = [], seed }: RunSpec): string {
-  return rewriteYaml(scenario, new ScenarioLoader(scenario, { file: DEFAULT_SCENARIO_NAME, set, seed }).raw());
+  return rewriteYaml(
+    scenario,
+    new ScenarioLoader(scenario, { file: DEFAULT_SCENARIO_NAME, set, ...(seed && { seed }) }).raw(),
+  );
 }

@@ -36,7 +36,7 @@ it.each([
   expect(channel.links).toHaveLength(30);
   expect("pathLoss" in channel).toEqual(hasPositions);
   expect(readFileSync(out, "utf8")).toBe(fragment);
-  const text = `title: Site\nduration: 1 min\n${nodes}\nradio: ieee802154\ninclude: ${name}/channel.yaml\nsensor: { kind: vibration, every: 10 s }\nprotocols: { mqtt: }\n`;
+  const text = `title: Site\nduration: 1 min\n${nodes}\nradio: { kind: ieee802154, listening: lpl }\ninclude: ${name}/channel.yaml\nsensor: { kind: vibration, every: 10 s }\nprotocols: { mqtt: }\n`;
   const { result } = run(loadScenario(temporary.write(`${name}.yaml`, text)));
   expect(result.protocols.mqtt.metrics.deliveryRatio).toBeGreaterThan(0.5);
   expect(result.validation!.text).toContain(checks[0].after.errorPoints.toFixed(1));

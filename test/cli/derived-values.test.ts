@@ -47,12 +47,13 @@ describe("the derived values", () => {
 
   it("stay in a fork whose changes would derive others", async () => {
     expect((await call("run", "./site.yaml", "--save-at", "40 min", "--out", "./saved")).code).toBe(0);
-    const fault = "faults=[{ who: node-2, at: 45 min }]";
-    expect((await call("run", "./site.yaml", "--set", fault)).code).toBe(2);
-    expect((await call("resume", "./saved", "--set", fault, "--out", "./fork")).code).toBe(0);
+    const change = ["--set", "sensor.spike=[50 Hz, 90 Hz]"];
+    const derivedWith = async (...words) => (await jsonOf("validate", "./site.yaml", ...words)).derived;
+    expect(await derivedWith(...change)).not.toEqual(await derivedWith());
+    expect((await call("resume", "./saved", ...change, "--out", "./fork")).code).toBe(0);
     const [before, after] = JSON.parse(read("fork/checkpoint.json")).history.map(({ scenario }) => parse(scenario));
-    expect({ ...after, faults: undefined }).toEqual({ ...before, faults: undefined });
-    expect(after.faults).toHaveLength(1);
+    expect({ ...after, sensor: undefined }).toEqual({ ...before, sensor: undefined });
+    expect(after.sensor).not.toEqual(before.sensor);
     expect((await call("replay", "./fork", "--verify")).code).toBe(0);
   });
 });

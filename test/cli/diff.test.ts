@@ -38,8 +38,8 @@ describe("diff", () => {
     // `first` is the first differing event: there is none.
     expect([code, same, comparisons[0].first]).toEqual([1, false, null]);
     const { values } = comparisons[0].metrics.find(({ metric }: { metric: string }) => metric === "energyJ");
-    // 3 nodes × 1 mA × 3 V × 600 s, less the time before they boot.
-    expect(values[1] - values[0]).toBeCloseTo(5.4, 0);
+    // 3 nodes × 1 mA × 3 V × the 300 s after the warm-up.
+    expect(values[1] - values[0]).toBeCloseTo(2.7, 6);
     expect((await diff(...drawing)).stdout).toMatch(/^ +energyJ +A [\d.]+ J +B [\d.]+ J$/m);
     const partial = await diff(...drawing, "--from", "1 min", "--json");
     expect([partial.code, JSON.parse(partial.stdout).comparisons[0].metrics]).toEqual([0, null]);

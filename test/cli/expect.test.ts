@@ -19,7 +19,7 @@ beforeAll(() => {
   temporary = temporaryFolder();
   const expected = "[deliveryRatio > 0.5, deadband: messages > 1000, messages > 1000]";
   temporary.write("met.yaml", `${SCENARIO.replace("10 min", "2 min")}expect: messages > 0\n`);
-  temporary.write("not.yaml", `${SCENARIO}expect: ${expected}\n`);
+  temporary.write("not.yaml", `${SCENARIO}warmup: 0 s\nexpect: ${expected}\n`);
 });
 afterAll(() => temporary.remove());
 const called = (...words: readonly string[]) => calledIn(temporary.folder, ...words);

@@ -194,6 +194,8 @@ describe("the argument of list", () => {
     expect(names("scenario").filter((path) => !path.startsWith("references."))).toEqual([
       ...settings,
       "include",
+      ...["tuned", "tuned.protocol", "tuned.radio", "tuned.cutShort"],
+      "resolved",
       "security",
       "routing",
       "faults",

@@ -61,7 +61,8 @@ describe("resume --fresh", () => {
     expect((await call(...words, ...overrides, "--out", "./straight")).code).toBe(0);
     expect(settingsIn("fresh/resolved.yaml")).toEqual(settingsIn("straight/resolved.yaml"));
     expect(settingsIn("fresh/resolved.yaml")).not.toEqual(settingsIn("saved/resolved.yaml"));
-    expect(documentIn("fresh/result.json")).toEqual(documentIn("straight/result.json"));
+    // A checkpoint has its derived values written out.
+    expect(documentIn("fresh/result.json")).toEqual({ ...documentIn("straight/result.json"), derived: undefined });
   });
 
   it("writes a checkpoint that the current version resumes with the same digests", async () => {

@@ -27,6 +27,11 @@ afterAll(() => temporary.remove());
 
 /** The printed JSON document, reduced to what `result.json` holds. */
 const asResultJson = (stdout: string) => formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined });
+/** What its `resolved.yaml` repeats of that, which has the derived values written out. */
+const asRepeated = (stdout: string) =>
+  formatJsonDocument({ ...JSON.parse(stdout), comparison: undefined, derived: undefined });
+/** The output of `validate`, without the derived values, which derived-values.test.ts checks. */
+const withoutDerived = (stdout: string) => stdout.replaceAll(/^Derived: .*\n/gm, "");
 /** The `result.json` of a scenario file, computed in this process by the library. */
 const resultJsonOf = (path: string) => formatJsonDocument(run(loadScenario(path)).result);
 const result = (stdout: string) => JSON.parse(stdout) as RunResult;
@@ -40,7 +45,7 @@ describe("run", () => {
     expect(ignored).toContain("ignores sweep");
     expect(rest).toEqual([]);
     expect(hint.match(/--\w+/g)).toEqual(["--full", "--out", "--seeds"]);
-    expect(stdout).toMatch(/^Three nodes in a line\n3 nodes, .*10 min, seed three\n/);
+    expect(stdout).toMatch(/^Three nodes in a line\n3 nodes, .*10 min, warm-up 5 min, seed three\n/);
     expect(stdout).toMatch(/^Raw UDP \(deadband\) .*\d/m);
     expect(stdout.split("\n").length).toBeLessThan(25);
     expect(readdirSync(temporary.folder)).toEqual(["three.yaml"]);
@@ -97,7 +102,7 @@ protocols: { mqtt: , resonance: { threshold: 0.35, alignment: { encoders: 3, wit
     expect(readFileSync(join(out, "scenario.yaml"), "utf8")).toBe(SCENARIO);
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<title>Four</title>");
     expect(readdirSync(join(out, "charts"))).toContain("energy.svg");
-    expect(resultJsonOf(join(out, "resolved.yaml"))).toBe(asResultJson(first.stdout));
+    expect(resultJsonOf(join(out, "resolved.yaml"))).toBe(asRepeated(first.stdout));
     expect(digests(resultJsonOf(file))).not.toEqual(digests(first.stdout));
   });
 
@@ -143,7 +148,7 @@ protocols: { send-all: }
     expect(result(shuffled.stdout).assumptions.join()).toContain("tieShuffle 7");
     expect(result(plain).assumptions.join()).not.toContain("tieShuffle");
     expect(readFileSync(join(out, "resolved.yaml"), "utf8")).toMatch(/^tieShuffle: 7$/m);
-    expect(resultJsonOf(join(out, "resolved.yaml"))).toBe(asResultJson(shuffled.stdout));
+    expect(resultJsonOf(join(out, "resolved.yaml"))).toBe(asRepeated(shuffled.stdout));
   });
 
   it("writes a relocatable result folder whose manifest records the provenance", async () => {
@@ -191,7 +196,8 @@ protocols: { send-all: }
     const moved = join(temporary.folder, "elsewhere");
     renameSync(out, moved);
     const repeated = await called("run", join(moved, "resolved.yaml"), "--json");
-    expect(repeated).toMatchObject({ code: 0, stdout: first.stdout });
+    expect(repeated.code).toBe(0);
+    expect(result(repeated.stdout)).toEqual({ ...result(first.stdout), derived: undefined });
   });
 
   it("rejects bad input with exit code 2 and no stack trace, and writes nothing", async () => {
@@ -239,7 +245,8 @@ protocols: { send-all: }
 
 describe("validate", () => {
   it("accepts a valid scenario and prints the size of its sweep", async () => {
-    expect(await called("validate", file)).toEqual({
+    const ended = await called("validate", file);
+    expect({ ...ended, stdout: withoutDerived(ended.stdout) }).toEqual({
       code: 0,
       stdout: `${file} can be run.\nA sweep has 2 combinations of settings and 1 seed: 2 runs.\n`,
       stderr: "A single run ignores sweep in the scenario.\n",
@@ -254,7 +261,7 @@ describe("validate", () => {
     const summary =
       "few.csv: 5 readings of value in Hz over 1 min 30 s, one every 10 s; first 3 at 0 s, last 1 at 90 s; from -2 to 5.5. 1 reading missing or unreadable.";
     const roles = 'Times (sensor.timestamp, sensor.format.time): "timestamp" as any.';
-    expect({ code, stdout }).toEqual({ code: 0, stdout: `${summary}\n${roles}\n${file} can be run.\n` });
+    expect([code, withoutDerived(stdout)]).toEqual([0, `${summary}\n${roles}\n${file} can be run.\n`]);
     expect(stderr).toMatch(/^Warning: few\.csv: 1 unreadable row left out \(line 4\)\./m);
     const asJson = JSON.parse((await called("validate", file, "--json", "--set", set)).stdout);
     expect(asJson).toMatchObject({ valid: true, problems: [], leftAside: ["sweep"], readings: { rows: 5, spanS: 90 } });
@@ -268,7 +275,7 @@ describe("validate", () => {
     const size = { combinations: 2, seeds: 10, runs: 20, notes: [] };
     expect(JSON.parse((await called("validate", file, "--json", ...set)).stdout)).toMatchObject({ study: size });
     const { code, stdout, stderr } = await called("validate", file, "--set", "sweep={nodes.count: 5..3}");
-    expect({ code, stdout }).toEqual({ code: 0, stdout: `${file} can be run.\n` });
+    expect([code, withoutDerived(stdout)]).toEqual([0, `${file} can be run.\n`]);
     expect(stderr).toContain("Warning: a sweep cannot start. --set sweep={nodes.count: 5..3} sweep.nodes.count: found");
   });
 

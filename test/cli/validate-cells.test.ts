@@ -33,7 +33,7 @@ async function validate(file) {
 // Each row: what is invalid, the sweep section, and the index and values of the invalid cell.
 it.each([
   ["a topology", "{ topology.kind: [grid, random-geometric] }", 1, { "topology.kind": "random-geometric" }],
-  ["a protocol", "{ audience: [sink, all] }", 1, { audience: "all" }],
+  ["a protocol", "{ nodes.gateways: [1, 0] }", 1, { "nodes.gateways": 0 }],
   [
     "two values together",
     "{ duration: [9 min, 2 min], warmup: [1 min, 5 min] }",

@@ -49,7 +49,7 @@ const CASES = {
   wifi: [WIFI, "mqtt"],
   espNow: [WIFI, "send-all"],
   ble: [`${line("3 m")}\nradio: ble`, "send-all"],
-  window: [wpan(), "mqtt", { fromUs: 30e6, untilUs: 60e6 }],
+  window: [wpan(), MQTT_JSON, { fromUs: 30e6, untilUs: 60e6 }],
   view: [`${wpan()}\nfaults: [{ kind: jammed, who: [node-1], at: 30 s, for: 30 s }]`, "mqtt", { nodes: ["node-1"] }],
   loraView: [lora("preset: DR5"), "lorawan", { nodes: ["gateway"] }],
   mqttSn: [wpan(), "mqtt-sn"],

@@ -71,7 +71,7 @@ describe("shrinking", () => {
       "twice",
       ({ topology, sensor, protocols }) => topology && sensor && protocols.mqtt.qos === 2,
     );
-    const { faults, reporting, ...rest } = TRIAL;
+    const { faults, reporting, routing, ...rest } = TRIAL;
     expect(trial).toEqual({
       ...rest,
       duration: "8 min",

@@ -145,7 +145,7 @@ describe("without tune", () => {
       const also = "verdict.also={ lost: { faults: [{ who: main-relay, at: 1 min }] } }";
       const outcomesWith = async (...set) =>
         (await study("routes", [also, ...set], line(`${nodes()}, radio: { listening: lpl }`))).conditions[0].outcomes;
-      expect(await outcomesWith()).toEqual([]);
+      await expect(outcomesWith()).rejects.toThrow("routing");
       expect(await outcomesWith("routing=known")).toMatchObject([{ status: "missed" }]);
     });
   });

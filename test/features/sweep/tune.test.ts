@@ -1,5 +1,6 @@
 // Tuned sweeps of a tiny site, through the command line.
 
+import { marginOf } from "../../../src/study/conclusion/index.ts";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -84,8 +85,10 @@ describe("a tuned sweep", () => {
     const again = await swept("again", join(folderOf("first"), "tuned.yaml"));
     expect(runsOf(again)).toEqual(runsOf(tuned));
     expect(parse(tunedText("first")).tuned.map(({ protocol }) => protocol)).toEqual(["mqtt-sn", "mqtt-deadband"]);
-    const decided = ({ conclusion }) =>
-      conclusion.groups.map(({ outcome, winner, margin }) => [outcome, winner, margin]);
+    const decided = ({ study }) => {
+      const { groups, rule } = concludeStudy(study);
+      return groups.map(({ outcome, entries }) => [outcome, marginOf(entries, rule)]);
+    };
     expect(decided(again)).toEqual(decided(tuned));
   });
 

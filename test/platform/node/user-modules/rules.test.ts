@@ -249,7 +249,7 @@ describe("the settings", () => {
   });
 
   it.each(["file", "--set"])("sweep whole modules from another directory, listed in the %s", async (place) => {
-    const scenario = `${SITE}protocols: { resonance: }\nsweep: { protocols.resonance.rules: [./a.ts, ./b.ts] }`;
+    const scenario = `${SITE}protocols: { resonance: { threshold: 0.35 } }\nsweep: { protocols.resonance.rules: [./a.ts, ./b.ts] }`;
     const folder = project({ "s.yaml": scenario, "a.ts": EXAMPLE, "b.ts": moduleWith(COUNTING) });
     const paths = ["a.ts", "b.ts"].map((file) => relative(".", join(folder, file)));
     const set = place === "file" ? [] : ["--set", `protocols.resonance.rules=${paths}`];

@@ -13,7 +13,7 @@ const COMMON =
   "title: t\nduration: 5 min\nnodes: { count: 3 }\ntopology: line\nsensor: { kind: vibration, every: 30 s }\n";
 writeFileSync(
   join(folder, "own.yaml"),
-  `${COMMON}radio: ieee802154\nprotocols: { send-all: , coap: { radio: { listening: { interval: 1 s } }, routing: rpl } }`,
+  `${COMMON}radio: { kind: ieee802154, listening: lpl }\nprotocols: { send-all: , coap: { radio: { listening: { interval: 1 s } }, routing: rpl } }`,
 );
 writeFileSync(
   join(folder, "global.yaml"),

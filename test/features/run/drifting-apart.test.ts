@@ -15,10 +15,10 @@ title: drift
 duration: 3 h
 warmup: 5 min
 nodes: { count: 12, placement: { kind: disc, radius: 10 m }, bootSpread: 0 s, samplingPhase: aligned }
-radio: { kind: ieee802154, listening: sleepy-leaf }
+radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 5 s } }
 battery: cr2032
 sensor: { kind: vibration, every: 30 s }
-protocols: { mqtt-sn: }`;
+protocols: { mqtt-sn: { payload: json } }`;
     expect(pdrOf(text)).toBeGreaterThan(0.95);
     expect(pdrOf(text, [PERFECT, "duration=30 min"])).toBeLessThan(0.6);
   });

@@ -1,11 +1,10 @@
 // Tuned sweeps of a tiny site, through the command line.
 
-import { marginOf } from "../../../src/study/conclusion/index.ts";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { concludeStudy } from "../../../src/study/conclusion/index.ts";
+import { concludeStudy, marginOf } from "../../../src/study/conclusion/index.ts";
 import { leaderSettingTables } from "../../../src/views/study/tuned-tables.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";

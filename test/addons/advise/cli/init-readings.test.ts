@@ -49,7 +49,10 @@ it("counts noise at the limit as one alarm, and as several without the hysteresi
     return [events, missedEvents];
   };
   expect(await countsOf()).toEqual([1, 0]);
-  expect(await countsOf("--set", "audience.alarm.hysteresis=0")).toEqual([3, 2]);
+  const split = ["--set", "audience.alarm.hysteresis=0"];
+  expect(await countsOf(...split)).toEqual([3, 0]);
+  // Only the draft's crossings get these past the deadband.
+  expect(await countsOf(...split, "--set", "reporting.crossings=filtered")).toEqual([3, 2]);
 });
 
 it("ends an alarm whose limit is closer to the normal readings than the tolerance", async () => {

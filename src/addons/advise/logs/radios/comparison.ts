@@ -145,10 +145,11 @@ const STEP = 1.02;
 /** Range from this board to a gateway at mean path loss (no shadowing), in m; 0 if it reaches none. */
 export function reachM(world: FreeSettings, request: Request): number {
   const channel = (world.channel ?? {}) as FreeSettings;
-  const { board } = world.nodes as FreeSettings;
+  // Without its power supply, a scenario would ask how the node listens.
+  const { board, mains } = world.nodes as FreeSettings;
   const reaches = (distanceM: number): boolean => {
     const layout = {
-      nodes: { board, gateways: 1, placement: { kind: "line", spacing: `${distanceM} m` } },
+      nodes: { board, mains, gateways: 1, placement: { kind: "line", spacing: `${distanceM} m` } },
       radio: world.radio,
       channel: { ...channel, pathLoss: { ...(channel.pathLoss as FreeSettings), shadowing: "0 dB" } },
     };

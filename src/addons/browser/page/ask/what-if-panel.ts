@@ -72,7 +72,10 @@ export function mountWhatIfPanel(
     if (answer.kind !== "settings") return;
     status.remove();
     const baseline = baselineState(spec, answer);
-    panel = startPanel(container, engine, baseline, restoreState(baseline, initialSpec), scheduler, listeners);
+    const restored = restoreState(baseline, initialSpec);
+    panel = startPanel(container, engine, baseline, restored, scheduler, listeners);
+    // A link may lack the settings that its changes inherit from the baseline, and then runs again with them.
+    if (`${toRunSpec(restored).set ?? []}` !== `${initialSpec.set ?? []}`) panel.change((state) => state);
     for (const change of pendingUpdates.splice(0)) panel.change(change);
   });
   // Start simulating without waiting for the settings.

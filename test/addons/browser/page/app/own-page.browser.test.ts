@@ -251,7 +251,9 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     await opened.page.close(); // frees its workers
     const { page } = await openPage(browser, file, "#ask=nonsense");
     await expect.poll(() => page.textContent(".live-place"), LONG_WAIT).toContain("damaged");
-    await page.evaluate(`location.hash = ${JSON.stringify(await encodeShareLink({ scenario: SCENARIO }))}`);
+    await page.evaluate(
+      `location.hash = ${JSON.stringify(await encodeShareLink({ scenario: SCENARIO }, async () => undefined))}`,
+    );
     await page.waitForSelector("text=Nothing has been simulated yet", LONG_WAIT);
     expect(await page.textContent(".live-place")).not.toContain("damaged");
     await page.click("text=Simulate it");

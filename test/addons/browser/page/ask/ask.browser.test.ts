@@ -124,7 +124,9 @@ describe.skipIf(!hasChromium)(
 
     test("a shared scenario is shown as text, and simulated only after confirmation", async () => {
       const own = 'title: "<img src=x onerror=alert(1)>"\nnodes: { count: 5 }';
-      const page = await openPanel(await encodeShareLink({ scenario: own, set: ["nodes.count=7"] }));
+      const page = await openPanel(
+        await encodeShareLink({ scenario: own, set: ["nodes.count=7"] }, async () => undefined),
+      );
       await page.getByText("Nothing has been simulated yet.").waitFor();
       expect(await page.locator("pre").textContent()).toBe(own);
       expect(await page.getByText("nodes.count=7").isVisible()).toBe(false);

@@ -90,7 +90,7 @@ describe.skipIf(!hasChromium)(`the page of a study in Chromium${skipNote}`, () =
     const cell = (await drawn()).at(-1)!.arm;
     const commands = (await card.locator(".runs pre").textContent())!.split("\n").map((one) => one.split("  #")[0]);
     expect(commands).toEqual(study.seeds.map((seed) => `npx resonance run ${folder}/ --cell ${cell} --seed ${seed}`));
-    expect(await page.locator('.explorer a[download="settings.csv"]').isVisible()).toBe(true);
+    expect(await card.getByRole("button", { name: "CSV" }).isVisible()).toBe(true);
     await page.setViewportSize({ width: 390, height: 900 });
     expect(await page.evaluate<number>("document.documentElement.scrollWidth")).toBe(390);
     for (const kind of ["heat", "trade-off"])

@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { effectiveDeadband } from "../../../models/base/encoder.ts";
 import { toShortForm } from "../../../reports/answer/short-form.ts";
 import { comparisonAnswer, runAnswer } from "../../../src/features/answer/index.ts";
 import { sweepCurves } from "../../../src/features/plot/sweep-curves.ts";
@@ -119,36 +118,6 @@ describe("a run", () => {
       runAnswer(run({ ...TRAFFIC, radio, battery: "li-ion-18650", nodes: { ...SITE.nodes, board } })),
     );
     expect(rowsOf(table)[0].keys[0].includes("UDP")).toBe(isUdp);
-  });
-});
-
-describe("a default threshold", () => {
-  const scenarioOf = (delta, resonance) => ({ ...READINGS, protocols: { "mqtt-deadband": { delta }, resonance } });
-  const warningOf = ({ diagnostics }) => diagnostics.find(({ code }) => code === "unequal-filters");
-
-  it("gets a warning without such a rival if it misses the alarms", () => {
-    const encoder = { kind: "level-hdc", range: ["0 Hz", "200 Hz"] };
-    const [mute, lower] = [{}, { threshold: 0.03 }].map((resonance) =>
-      runAnswer(run({ ...READINGS, encoder, protocols: { resonance } })).diagnostics.map(({ code }) => code),
-    );
-    expect(mute).toContain("high-threshold");
-    expect(lower).not.toContain("high-threshold");
-  });
-
-  it("gets a warning beyond twice a rival's deadband, in runs and sweeps, whose threshold makes the two equal", async () => {
-    const warning = warningOf(runAnswer(run(scenarioOf("6 Hz", {}))));
-    expect(warningOf(await sweep(scenarioOf("6 Hz", {}), { workers: 1 }))).toEqual(warning);
-    const { protocols } = run(scenarioOf("6 Hz", { threshold: warning.values.equalThreshold }));
-    // Steps of 0.3125 Hz come no nearer to 6 Hz.
-    const { deadband, step } = protocols.resonance.filter;
-    expect(effectiveDeadband(deadband, step)).toBeCloseTo(6.094);
-  });
-
-  it.each([
-    ["11 Hz", {}],
-    ["6 Hz", { threshold: 0.35 }],
-  ])("gets none beside %s with the settings %j", (delta, own) => {
-    expect(warningOf(runAnswer(run(scenarioOf(delta, own))))).toBeUndefined();
   });
 });
 

@@ -63,7 +63,7 @@ describe.skipIf(!hasChromium)(
       expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
 
       await page.getByLabel("battery").selectOption("CR2450");
-      await page.getByText("this cannot be simulated. No such battery.").waitFor();
+      await page.getByText(/this cannot be simulated\..*No such battery\./).waitFor();
       expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/3\.50/);
       await page.getByRole("button", { name: "Undo all changes" }).click();
       await expect.poll(() => page.getByRole("row", { name: /CoAP/ }).textContent()).toBe("CoAP3");

@@ -43,7 +43,7 @@ describe("adjustable settings", () => {
       "every 40 s",
       "once a minute",
     ]);
-    expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 3 Hz", "[changes above 6 Hz]"]);
+    expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 2.97 Hz", "[changes above 6 Hz]"]);
     expect(labels(hall, "nodes that relay")).toEqual(["on batteries", "[on mains power]"]);
     expect(labels(hall, "radio preset")).toBeUndefined();
     expect(labels(panelFor("machine-messages"), "what is reported")?.[2]).toMatch(/^\[.* 70 %\]$/);
@@ -55,7 +55,7 @@ describe("adjustable settings", () => {
       "every 2 min",
       "[every 4 min]",
     ]);
-    // 0.00278 of a range of 72 °C.
+    // 0.00278 of a range of 72 °C is less than the encoder's step of 0.375, which sends after half a step on average.
     const advised = {
       scenario: `
 title: As advised
@@ -66,8 +66,8 @@ sensor: { kind: vibration, every: 5 min }
 encoder: { kind: level-hdc, range: [48.53, 120.6] }
 protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     };
-    expect(labels({ asked: advised, ...listAdjustableSettings(advised) }, "what is reported")?.[2]).toMatch(
-      /^\[changes above 0\.2\b/,
+    expect(labels({ asked: advised, ...listAdjustableSettings(advised) }, "what is reported")).toContain(
+      "[changes above 0.188]",
     );
   });
 

@@ -11,7 +11,7 @@ import type { EngineResponse, RequestBody, RunSpec } from "../../../../../src/ad
 import type { RunResult } from "../../../../../src/run/result.ts";
 import { collectFiles } from "../../../../../src/scenario/file-references.ts";
 import { bundleScript, launch, openPage } from "../../../../reports/page/browser.ts";
-import { fileOfShipped, scenarioOf } from "../../../../support/scenarios.ts";
+import { derivedScenarioOf, fileOfShipped } from "../../../../support/scenarios.ts";
 
 const CLIENT = resolve(import.meta.dirname, "../../../../../src/addons/browser/page/engine/client.ts");
 const START = `globalThis.client = client;
@@ -33,7 +33,7 @@ export async function enginePage(more = ""): Promise<string> {
 export function askedOfShipped(name: string, set: readonly string[] = []): RunSpec {
   const file = fileOfShipped(name);
   const scenario = readFileSync(file, "utf8");
-  const named = collectFiles(scenarioOf(scenario, set, file).settings, dirname(file));
+  const named = collectFiles(derivedScenarioOf(scenario, set, file).settings, dirname(file));
   const files = Object.fromEntries(named.map(({ written, absolute }) => [written, readFileSync(absolute, "utf8")]));
   return { scenario, set, files };
 }

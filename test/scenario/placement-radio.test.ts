@@ -57,7 +57,7 @@ describe("nodes with a placement", () => {
     ["radio: { kind: , txPower: 4 dBm }", { kind: "ieee802154", txPower: 4 }],
     ["radio: { txPower: 4 dBm }", { kind: "ieee802154", txPower: 4 }],
     ["radio: { listening: always-on }", { listening: { kind: "always-on" } }],
-    ["radio: { listening: sleepy-leaf }", { listening: { kind: "sleepy-leaf", pollInterval: 5_000_000 } }],
+    ["radio: { listening: sleepy-leaf }", { listening: { kind: "sleepy-leaf", pollInterval: 236_000_000 } }],
     ["radio: { listening: { interval: 250 ms } }", { listening: { kind: "lpl", interval: 250_000 } }],
   ])("accept %s", (line, radio) => {
     expect(load(scenarioText(FIELD, line)).settings.radio).toMatchObject(radio);

@@ -33,7 +33,7 @@ async function validate(file) {
 // Each row: what is invalid, the sweep section, and the index and values of the invalid cell.
 it.each([
   ["a topology", "{ topology.kind: [grid, random-geometric] }", 1, { "topology.kind": "random-geometric" }],
-  ["a protocol", "{ nodes.gateways: [1, 0] }", 1, { "nodes.gateways": 0 }],
+  ["a protocol", "{ audience: [all], nodes.gateways: [1, 0] }", 1, { "nodes.gateways": 0 }],
   [
     "two values together",
     "{ duration: [9 min, 2 min], warmup: [1 min, 5 min] }",
@@ -64,9 +64,9 @@ it("validate accepts excluded cells and nodes out of range", async () => {
 it("the check takes each value of a large sweep first, and stops at its limit", async () => {
   const check = (sweep) => {
     const file = scenario(sweep);
-    return checkCells({ text: readFileSync(file, "utf8"), file, maxNodes: 1000 });
+    return checkCells({ text: readFileSync(file, "utf8"), file, maxNodes: 11_000 });
   };
-  // Of 50 warm-ups × 120 drifts with ten nodes each, the limit allows 100 to be checked.
+  // Of 50 warm-ups × 120 drifts with ten nodes and a protocol, which counts as 100 nodes, the limit allows 100 to be checked.
   const large = check("{ warmup: 1 s..50 s:1 s, nodes.clockDrift: 1 ppm..120 ppm:1 ppm }");
   expect(large).toMatchObject({ problems: [], checked: 100 });
   const few = "{ warmup: [1 s, 2 s, 2 min], nodes.bootSpread: 1 s..40 s:1 s, nodes.clockDrift: 1 ppm..40 ppm:1 ppm }";

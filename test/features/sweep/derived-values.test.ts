@@ -94,8 +94,7 @@ repeat: { seeds: 2 }
   expect(study.failures).toEqual([]);
   const { encoder, protocols } = loadScenario(join(out, "tuned.yaml")).scenario.settings;
   expect(encoder).toMatchObject({ range: loadScenario({ text }).scenario.settings.encoder.range });
-  expect(protocols.resonance.threshold).toBe(study.arms[0].choices["protocols.resonance.threshold"]);
-  expect(Object.keys(study.arms[0].choices)).toEqual(
-    expect.arrayContaining(["protocols.resonance.threshold", expect.stringContaining("radio.listening")]),
-  );
+  const [{ settings }] = study.search.searches;
+  expect(protocols.resonance.threshold).toBe(settings.threshold);
+  expect(Object.keys(settings)).toContainEqual(expect.stringContaining("radio.listening"));
 });

@@ -62,7 +62,7 @@ export const SCENARIO = `title: Waves
 seed: a
 duration: 3 min
 nodes: { count: 2, gateways: 1, placement: { kind: line, spacing: 10 m } }
-radio: ieee802154
+radio: { kind: ieee802154, listening: lpl }
 channel: { pathLoss: { kind: log-distance } }
 audience: sink
 sensor: { kind: windows, file: signal.csv, channels: [x, y], rate: 16 Hz, window: 2 s, group: group, state: state }

@@ -35,7 +35,7 @@ export function bestSettingLines(decision: Decision): readonly string[] {
 /** Whether a setting allows values beyond an arm's. Only the bounds of plain numbers are checked. */
 function canExtend({ kind, choices }: Arm, path: string, direction: "above" | "below", radio?: string): boolean {
   const described = describeTunedSetting(path, kind, radio);
-  const forms = described?.type === "one-of" ? described.options : [described];
+  const forms: readonly (typeof described)[] = described?.type === "one-of" ? described.options : [described];
   const parameter = forms.find((form) => form?.type === "number" || form?.type === "integer");
   if (parameter === undefined) return true;
   return Number(choices[path]) !== (direction === "above" ? parameter.maximum : parameter.minimum);

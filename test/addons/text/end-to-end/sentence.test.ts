@@ -75,7 +75,7 @@ it.each([
   const scenario = `
 outOfRange: simulate
 nodes: { count: 2, gateways: 1, placement: { kind: line, spacing: 5 km } }
-radio: ieee802154
+radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 sensor: { kind: text, file: log.csv }
 encoder: ${encoder}
 protocols: { resonance: { threshold: 1.9, route: tree, vector: float32 } }`;

@@ -3,8 +3,9 @@
 import { joinList } from "../../../models/base/text-format.ts";
 import type { Cell, Measured, Row, Table } from "../../../reports/answer/answer.ts";
 import { cellText } from "../../../reports/answer/cell-text.ts";
+import { ALARM_DELAY, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
-import { estimateMetric, type IntervalMethod, valuesBySeed } from "../../study/estimate.ts";
+import { estimateMetric, type IntervalMethod, isMeasuredIn, valuesBySeed } from "../../study/estimate.ts";
 import type { Arm, Study } from "../../study/study.ts";
 import { findGain } from "../../study/versus/objection.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
@@ -84,6 +85,18 @@ export function withChanges(
   };
 }
 
+/** Shows the missed alarms if a change alters them. The summary of a scenario that names an alarm may have a latency in their place. */
+export function showingChangedAlarms(study: Study, baseline: Study): Study {
+  const isChanged = (arm: Arm): boolean =>
+    baseline.arms.some(
+      (before) =>
+        before.protocol === arm.protocol && !hasSameValues(arm, before, { quantity: { metric: MISSED_ALARMS } }),
+    );
+  return isMeasuredIn(study.arms, ALARM_DELAY) && study.arms.some(isChanged)
+    ? { ...study, show: [...(study.show ?? []), MISSED_ALARMS] }
+    : study;
+}
+
 function scaled(cell: Cell, factor: number): Cell {
   if (cell === null || typeof cell === "string") return cell;
   const { value, low, high } = cell;
@@ -93,7 +106,7 @@ function scaled(cell: Cell, factor: number): Cell {
 const SIDES = ["the changed network", "the baseline"];
 
 /** Digests cannot decide this, since another battery changes the lifetime of the same run. */
-function hasSameValues(arm: Arm, before: Arm, { quantity }: SummaryColumn): boolean {
+function hasSameValues(arm: Arm, before: Arm, { quantity }: Pick<SummaryColumn, "quantity">): boolean {
   const former = valuesBySeed(before, quantity);
   return valuesBySeed(arm, quantity).every((value, seed) => Object.is(value, former[seed]));
 }

@@ -21,7 +21,7 @@ import type { Study } from "../../../../study/study.ts";
 import { derivedLines } from "../../../../views/derived-text.ts";
 import { primaryMetric } from "../../../../views/protocols/primary-metric.ts";
 import { factorGroups } from "../../../../views/study/factor-groups.ts";
-import { withChanges } from "../../../../views/summary/changes.ts";
+import { showingChangedAlarms, withChanges } from "../../../../views/summary/changes.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { ComparisonSummary, EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 import { localExecutor, parallelExecutor } from "./executor.ts";
@@ -144,13 +144,13 @@ async function runPreview(sides: readonly Side[], signal: AbortSignal): Promise<
  * @throws {Refusal} if every simulation failed
  */
 function summarise([own, baseline]: readonly Side[], seeds: number): ComparisonSummary {
-  const study = readStudy(own, seeds);
+  const before = baseline && readStudy(baseline, seeds);
+  const study = before ? showingChangedAlarms(readStudy(own, seeds), before) : readStudy(own, seeds);
   const decision = concludeStudy(study);
   const comparison = compareStudy(study);
   const answer = withAllDiagnostics(bareComparison(study, decision, comparison), study, decision, true);
   const summary = answer.tables.find(({ isSummary }) => isSummary);
   if (summary === undefined) throw new Refusal(study.failures.slice(0, 1));
-  const before = baseline && readStudy(baseline, seeds);
   const compared = before
     ? withChanges(summary, layOutSummary(decision, comparison), decision, {
         study: before,

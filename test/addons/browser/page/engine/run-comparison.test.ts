@@ -122,3 +122,24 @@ test("the missed alarms follow the table's order, and not the ranking", async ()
   const { scenes, table } = await lastUpdate([...OUTAGE, "protocols={deadband: {delta: 100 Hz}, send-all: {}}"]);
   expect(scenes.map(({ label }) => label)).toEqual(table.groups[0].rows.map(({ label }) => label));
 });
+
+test("a change that misses a few alarms gets their column, although the scenario shows a latency instead", async () => {
+  const set = [
+    "duration=1 h",
+    "warmup=0 s",
+    "show=[p90 latency]",
+    "sensor={ kind: episodes, every: 20 s, episode: { every: 5 min, lasts: 1 min, magnitude: [15 Hz, 30 Hz] } }",
+    "audience.alarm={ outside: [40 Hz, 60 Hz] }",
+    "protocols={ deadband: { delta: 5 Hz } }",
+  ];
+  const missedWith = async (change: string) => {
+    const answers = await answersIn([...set, change], 1, { baseline: { scenario: SCENARIO, set } });
+    const { columns, groups } = answers.findLast(({ kind }) => kind === "judged").table;
+    return groups[0].rows[0].cells[columns.findIndex(({ id }) => id === "missedAlarms")];
+  };
+  expect(await missedWith("battery=cr2450")).toBeUndefined();
+  const missed = await missedWith("protocols.deadband.delta=15 Hz");
+  expect(missed.value).toBeGreaterThan(missed.before.value);
+  // More would get the column anyway, as an alarming figure.
+  expect(missed.value).toBeLessThan(10);
+});

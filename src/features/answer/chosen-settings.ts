@@ -37,7 +37,7 @@ function canExtend({ kind, choices }: Arm, path: string, direction: "above" | "b
   const described = describeTunedSetting(path, kind, radio);
   const forms: readonly (typeof described)[] = described?.type === "one-of" ? described.options : [described];
   const parameter = forms.find((form) => form?.type === "number" || form?.type === "integer");
-  if (parameter === undefined) return true;
+  if (parameter?.type !== "number" && parameter?.type !== "integer") return true;
   return Number(choices[path]) !== (direction === "above" ? parameter.maximum : parameter.minimum);
 }
 

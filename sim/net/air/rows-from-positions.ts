@@ -144,7 +144,7 @@ const SAMPLED_NODES = 64;
 /** @throws SettingError if the field would have too many links */
 function checkLinkCount(field: PositionedField, cells: SpatialGrid, belowNoiseDb: number): void {
   const { positions, pathLoss, transmitPowerDbm, noiseDbm } = field;
-  if (positions.length ** 2 <= LINKS_MAX) return;
+  if (positions.length * positions.length <= LINKS_MAX) return;
   let sampledLinks = 0;
   for (let sample = 0; sample < SAMPLED_NODES; sample++) {
     const node = Math.floor((sample * positions.length) / SAMPLED_NODES);

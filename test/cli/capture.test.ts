@@ -12,6 +12,7 @@ import { temporaryFolder } from "./temporary.ts";
 const SCENARIO = `title: Three nodes in a line
 seed: a
 duration: 1 min
+warmup: 0 s
 nodes: { count: 3 }
 topology: { kind: line }
 radio: { kind: ieee802154, listening: lpl }

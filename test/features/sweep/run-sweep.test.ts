@@ -215,7 +215,10 @@ describe("a sweep", () => {
     const failures = [];
     const { counts, study } = await sweep(
       // Tree routing reaches only the gateway, which is invalid when all nodes subscribe.
-      requestOf({ set: ["protocols.broken={ kind: resonance, route: tree }", "audience=all"], seeds: 1 }),
+      requestOf({
+        set: ["protocols.broken={ kind: resonance, threshold: 0.35, route: tree }", "audience=all"],
+        seeds: 1,
+      }),
       join(folder, "failing"),
       code,
       { workers: 1, onFailure: (sentence) => failures.push(sentence) },

@@ -48,7 +48,7 @@ describe("resonance new", () => {
     scaffoldProject(family, join(folder, "mine"));
     const { code, stdout, stderr } = await calledIn(folder, "run", "./mine/mine.yaml", "--json");
     expect(code, stderr).toBe(0);
-    expect(JSON.parse(stdout).warnings).toEqual([]);
+    expect(JSON.parse(stdout).diagnostics.filter(({ level }) => level === "warning")).toEqual([]);
   });
 
   it("writes rules whose types and tests work", async () => {

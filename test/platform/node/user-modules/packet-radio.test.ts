@@ -41,6 +41,7 @@ function metricsOf(members: string, ...set: string[]) {
     "s.yaml": `title: A trial
 seed: any
 duration: 20.005 s
+warmup: 0 s
 nodes: { count: 1, mains: relays, bootSpread: 0 s, clockDrift: 0 ppm, placement: { from: ./circle.ts, radius: 10 m } }
 radio: ./radio.ts
 sensor: { kind: vibration, every: 1 h }

@@ -37,6 +37,7 @@ export default defineProtocol({
 export const SCENARIO = `title: Four in a line
 seed: four
 duration: 5 min
+warmup: 0 s
 nodes: { count: 4 }
 topology: { kind: line, link: { kind: ideal, latency: [1 ms, 5 ms] } }
 sensor: { kind: vibration, every: 10 s }

@@ -17,11 +17,14 @@ const EXAMPLE = read("scenarios/own/my-rules.ts");
 const SITE = `title: Rules
 seed: any
 duration: 5 min
+warmup: 0 s
+routing: known
 nodes: { count: 4, clockDrift: 20 ppm }
 topology: line
 sensor: { kind: vibration, every: 10 s }
 encoder: { kind: level-hdc, dimensions: 16, range: [40 Hz, 60 Hz] }
 `;
+const LPL = "radio={ kind: ieee802154, listening: lpl }";
 const STOCK = `shouldSend: ({ distance, threshold }) => distance > threshold, shouldForward: () => true,
   phaseShift: ({ leads, strength }) => leads.length && (strength * leads.reduce((a, b) => a + b)) / leads.length`;
 /** Records how many samples a node has judged since its state was new. */
@@ -49,7 +52,7 @@ describe("the built-in rules as a module", () => {
     ["route: flood, filter: { scope: mesh }, semanticDedup: 2"],
     ["filter: { smoothing: 0.5 }, heartbeat: 30 s", "reporting.apart=25 s"],
     ["vector: i8, alignment: { with: gateway, anchors: 24 }", reboot("lost")],
-    ["route: flood, framing: v-frame, alignment: { anchors: 24 }", reboot("kept"), "radio=ieee802154"],
+    ["route: flood, framing: v-frame, alignment: { anchors: 24 }", reboot("kept"), LPL],
   ])("give stock Resonance's run with %s", (settings, ...set) => {
     const folder = folderWith(STOCK, `phase: {}, ${settings}`);
     const [own, stock] = [resultIn(folder, ...set), stockIn(folder, ...set)];
@@ -134,7 +137,7 @@ describe("a rule", () => {
   });
 
   it("sees the battery empty in a followed life", () => {
-    const life = ["radio=ieee802154", "nodes.count=1", "battery={ capacity: 1 mAh }", "lifetime=followed"];
+    const life = [LPL, "nodes.count=1", "battery={ capacity: 1 mAh }", "lifetime=followed"];
     const daysAbove = (share: number) =>
       resultIn(folderWith(`shouldSend: (_, node) => node.batteryLeft() > ${share}`), ...life).metrics.lifeDays!
         .firstDead;
@@ -299,9 +302,7 @@ describe("rules for frames", () => {
     ...["flood", "probabilistic", "counter"].map((kind) => [`route: flood, forward: ${kind}`]),
     ["route: flood, forward: fanout", "topology=ring"],
     ["route: flood", "faults=[{ kind: corrupted, who: all, at: 1 s, for: 4 min }]"],
-    ...ALIGNED.flatMap((parts) =>
-      ["kept", "lost"].map((memory) => [`route: flood, ${parts}`, reboot(memory), "radio=ieee802154"]),
-    ),
+    ...ALIGNED.flatMap((parts) => ["kept", "lost"].map((memory) => [`route: flood, ${parts}`, reboot(memory), LPL])),
   ])("give stock Resonance's run if they pass everything on: %s, %s", (settings, ...set) => {
     const folder = folderWith(`${STOCK}, ${PASSING}`, `phase: {}, ${settings}`);
     const [own, stock] = [resultIn(folder, ...set), stockIn(folder, ...set)];

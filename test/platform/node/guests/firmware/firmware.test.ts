@@ -25,6 +25,7 @@ const scenarioFor = (name, settings = {}, more = {}) => ({
   title: name,
   seed: "firmware",
   duration: "20 s",
+  warmup: "0 s",
   nodes: { count: 2, bootSpread: "0 s" },
   topology: { kind: "line", link: { kind: "ideal" } },
   sensor: { kind: "vibration", every: "5 s" },
@@ -203,7 +204,8 @@ describe.skipIf(!hasClang)(titled("the example"), () => {
   });
 
   it("runs its scenario as shipped without a warning", async () => {
-    expect(JSON.parse((await resonance("run", "./sound/sound.yaml")).stdout).warnings).toEqual([]);
+    const { diagnostics } = JSON.parse((await resonance("run", "./sound/sound.yaml")).stdout);
+    expect(diagnostics.filter(({ level }) => level === "warning")).toEqual([]);
   });
 
   it("has the same digest whether or not it is checked, and another with another setting", async () => {

@@ -88,7 +88,7 @@ describe("a protocol with its own MAC", () => {
   it("has the built-in MAC's settings among its assumptions only beside a protocol that uses them", () => {
     const isListed = (...set: string[]) =>
       /radio\.listening|segmentSize/.test(resultOf(TDMA, ...set).assumptions.join());
-    expect([isListed(), isListed("protocols.other={ kind: mqtt }")]).toEqual([false, true]);
+    expect([isListed(), isListed("protocols.other={ kind: mqtt }", "radio.listening=lpl")]).toEqual([false, true]);
   });
 
   it("bypasses the built-in MAC's settings, and is warned of them", () => {

@@ -16,8 +16,9 @@ const MEDIA = {
   links: "topology: { kind: grid, columns: 4, link: { kind: lossy, latency: 2 ms, bitRate: 250 kbit/s, retries: 2 } }",
 };
 const GRID = "placement: { kind: grid, spacing: 30 m, columns: 4 }";
+// A corrupted REGISTER leaves MQTT-SN with a wrong topic for the whole session, and only JSON still names the sender then.
 const OVER_ALL_MEDIA =
-  "mqtt-sn: , coap: { confirmable: true, payload: binary }, deadband: { delta: 1 Hz }, resonance: { threshold: 0.01, route: tree }";
+  "mqtt-sn: { payload: json }, coap: { confirmable: true, payload: binary }, deadband: { delta: 1 Hz }, resonance: { threshold: 0.01, route: tree }";
 const NOT_OVER_LORA =
   "mqtt: { qos: 1, keepAlive: 1 min, payload: binary }, resonance-aligned: { threshold: 0.01, alignment: { anchors: 96 } }";
 

@@ -298,6 +298,15 @@ describe("what else differs", () => {
     ]);
   });
 
+  it("leaves a variant's listening mode to the sentence on scanning, if that names the variant", () => {
+    const pair = won({ ...differing("listening", "tsch", "lpl"), role: "variant" });
+    const countWith = (protocol) => {
+      const sides = ["lead", protocol].map((protocol) => ({ protocol, settings: {} }));
+      return write([pair], { scanning: { factors: {}, sides, perDayS: 90 } }).differences.length;
+    };
+    expect(["variant", "plain"].map(countWith)).toEqual([1, 2]);
+  });
+
   it("concerns the first node to die if others listen differently", () => {
     expect(differencesOf(won(differing("txPowerDbm", 8, 4, { otherListening: "csl" })))[0]).toContain("first node");
   });

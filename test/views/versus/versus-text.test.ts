@@ -302,7 +302,7 @@ describe("what else differs", () => {
     const pair = won({ ...differing("listening", "tsch", "lpl"), role: "variant" });
     const countWith = (protocol) => {
       const sides = ["lead", protocol].map((protocol) => ({ protocol, settings: {} }));
-      return write([pair], { scanning: { factors: {}, sides, perDayS: 90 } }).differences.length;
+      return write([won(), pair], { scanning: { factors: {}, sides, perDayS: 90 } }).differences.length;
     };
     expect(["variant", "plain"].map(countWith)).toEqual([1, 2]);
   });

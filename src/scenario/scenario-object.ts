@@ -19,6 +19,7 @@ export type ScenarioObject = {
   channel?: ChannelSettings | null;
   plannedChannel?: ChannelSettings | null;
   include?: string;
+  tuned?: readonly (TunedSettings | null)[];
   resolved?: boolean;
   security?: "none" | "link" | "tls";
   routing?: "known" | "rpl";
@@ -181,6 +182,7 @@ type SelectiveFadingSettings = { deviation?: string; coherenceBandwidth?: string
 type CalibrationSettings = { error?: string | number; heldBack?: "time" | "nodes" | "none" };
 type ChannelLoss = "none" | "bernoulli" | "gilbert-elliott" | LossWithKind | { kind?: "none" } | null | string | number;
 type ChannelSettings = { environment?: "office" | "factory" | "urban" | "open-field"; pathLoss?: "log-distance" | LogDistanceSettings | null; fading?: FadingKind | FadingWithKind | FadingSettings; slowFading?: SlowFading; selectiveFading?: SelectiveFadingSettings | null; correlationDistance?: string; positionError?: string; gains?: { [name: string]: string }; links?: { file?: string; snrBandwidth?: string } | null; calibration?: CalibrationSettings | null; loss?: ChannelLoss };
+type TunedSettings = { protocol?: string; radio?: readonly string[] | ModulePath | Module; cutShort?: boolean };
 type ObjectiveWithKind = ({ kind?: "mrhof" } | { kind?: "of0" }) & { kind: string };
 type Objective = "mrhof" | "of0" | "mrhof" | "of0" | ObjectiveWithKind | ModulePath | Module;
 type RplSettings = { objective?: Objective; start?: "known" | "cold"; minInterval?: string; doublings?: number; redundancy?: number; probeInterval?: "off" | false | string; routeLifetime?: "off" | false | string; leaveDelay?: string; disInterval?: string; disDoublings?: number };

@@ -11,8 +11,8 @@ describe("the README", () => {
   // guides.test.ts runs its commands.
   it("shows the sweep of the scenario that it copies", () => {
     const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
-    const { protocols, sweep, repeat } = parse(read(/^cp (\S+)/m.exec(readme)![1]));
-    expect(parse(scenario)).toEqual({ protocols, sweep, repeat });
+    const { encoder, protocols, sweep, repeat } = parse(read(/^cp (\S+)/m.exec(readme)![1]));
+    expect(parse(scenario)).toEqual({ encoder, protocols, sweep, repeat });
   });
 
   it("shows a PNG figure below 200 kB", () => {

@@ -39,11 +39,13 @@ export const STATIC_ROUTES: Untested = {
 /**
  * Says why a condition would not be tested, if it would not.
  * @param open loads the scenario under the condition, with all protocols
+ * @param plain the scenario without the condition, which writes out the routing that it inherits
  */
 export function findUntested(
   { changes, faults = [] }: Condition,
   seeds: readonly string[],
   open: (seed: string) => { readonly scenario: Scenario; readonly text: FileTexts },
+  plain: Scenario,
 ): Untested | undefined {
   const paths = Object.keys(changes);
   const { scenario } = open(seeds[0]);
@@ -69,7 +71,7 @@ export function findUntested(
         else unstruck.set(entry, UNSTRUCK[warning.code]);
       }
       if (unstruck.size > 0) continue;
-      const unrepaired = findStaticByDefault(built);
+      const unrepaired = findStaticByDefault({ ...built, scenario: "routing" in changes ? built.scenario : plain });
       if (unrepaired.length === 0) return undefined;
       if (losesRelay(faults) || unrepaired.some((protocol) => losesRoute(built, protocol, first))) return STATIC_ROUTES;
       // With another seed, a destroyed node may lie on a route.

@@ -8,6 +8,7 @@ import { html } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
 import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
 import { sweepInFolder } from "../../../src/features/sweep/index.ts";
+import { STATIC_ROUTES } from "../../../src/features/variations/untested.ts";
 import { parseTimeUs } from "../../../src/scenario/quantity.ts";
 import { concludeStudy, concludeWithoutUnmet, toConclusion } from "../../../src/study/conclusion/index.ts";
 import { conditionWarnings, missesOnlyTarget } from "../../../src/views/conclusion/condition-text.ts";
@@ -147,6 +148,12 @@ describe("without tune", () => {
         (await study("routes", [also, ...set], line(`${nodes()}, radio: { listening: lpl }`))).conditions[0].outcomes;
       await expect(outcomesWith()).rejects.toThrow("routing");
       expect(await outcomesWith("routing=known")).toMatchObject([{ status: "missed" }]);
+      const { conditions } = await study(
+        "usual-routes",
+        ["verdict.also=usual"],
+        line(`${nodes()}, radio: { listening: lpl }`),
+      );
+      expect(conditions.map(({ leftOut }) => leftOut)).toContain(STATIC_ROUTES.leftOut);
     });
   });
 
@@ -161,15 +168,17 @@ describe("without tune", () => {
         temporary.write("two.yaml", text),
       );
 
+    it("the loss of one raises the question of the routing", () =>
+      expect(losing("who: gateway-1")).rejects.toThrow("routing"));
+
     it.each([
-      ["who: gateway-1", [], []],
       ["who: gateway-1", ["routing=known"], ["missed"]],
       ["who: gateway-1", ["routing=rpl"], ["met"]],
-      ["who: gateway-1", ["radio=ieee802154", "protocols.send-all.route=flood"], ["met"]],
-      ["who: gateway-1, for: 10 min", [], ["missed"]],
-      ["who: gateway-2", [], ["met"]],
-      ["who: gateway-2", ["faults=[{ who: gateway-1, at: 1799 s }]"], ["met"]],
-      ["who: gateways", [], ["missed"]],
+      ["who: gateway-1", ["radio={ kind: ieee802154, listening: lpl }", "protocols.send-all.route=flood"], ["met"]],
+      ["who: gateway-1, for: 10 min", ["routing=known"], ["missed"]],
+      ["who: gateway-2", ["routing=known"], ["met"]],
+      ["who: gateway-2", ["routing=known", "faults=[{ who: gateway-1, at: 1799 s }]"], ["met"]],
+      ["who: gateways", ["routing=known"], ["missed"]],
     ])("the fault { %s } with %j has the outcomes %j", async (fault, set, statuses) => {
       const { conditions } = await losing(fault, ...set);
       expect(conditions[0].outcomes.map(({ status }) => status)).toEqual(statuses);

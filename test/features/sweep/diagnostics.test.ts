@@ -50,6 +50,7 @@ describe("a sweep's diagnostics", () => {
   it("list decimal values in ascending order", async () => {
     const result = await sweep({
       ...loaded,
+      warmup: "0 s",
       sweep: { "traffic.every": ["1.5 s", "5 min", "1.25 s"] },
     });
     expect(blockedIn(result)[0].values.swept).toEqual(["traffic.every=1.25 s", "traffic.every=1.5 s"]);

@@ -89,7 +89,12 @@ it.each([
 });
 
 const ONE_CELL = ["sweep=null"];
-const PLACED = ["topology=null", "nodes.placement={kind: grid, spacing: 10 m}", "radio=ieee802154", "battery=cr2032"];
+const PLACED = [
+  "topology=null",
+  "nodes.placement={kind: grid, spacing: 10 m}",
+  "radio={ kind: ieee802154, listening: lpl }",
+  "battery=cr2032",
+];
 const countJobsWithTables = () =>
   calls.mock.calls.filter(([job]) => "collectsTables" in job && !isExampleJob(job)).length;
 

@@ -152,7 +152,7 @@ encoder: { kind: level-hdc, range: [10 Hz, 90 Hz] }`,
   it("violates no invariant under outages, jamming, babbling and empty batteries", () => {
     const faults = `faults=[{ who: relays, every: 1 min, for: 5 s }, { kind: jammed, who: gateways, at: 1 min, for: 20 s },
       { kind: babbling, who: [node-1], at: 2 min, for: 2 s }]`;
-    const results = resultsWith(faults, "battery={ kind: linear, capacity: 0.002 mAh }");
+    const results = resultsWith(faults, "routing=known", "battery={ kind: linear, capacity: 0.002 mAh }");
     expect(results.flatMap(([, { violations }]) => violations)).toEqual([]);
     const { losses, deaths } = results.find(([name]) => name === "mqtt")![1].metrics;
     expect(Object.keys(losses)).toEqual(expect.arrayContaining(["link-loss", "receiver-down", "no-acknowledgement"]));
@@ -160,7 +160,10 @@ encoder: { kind: level-hdc, range: [10 Hz, 90 Hz] }`,
   });
 
   it("is traced and explained, and states its assumptions", async () => {
-    const set = ["duration=1 min", "faults=[{ who: [node-1], at: 40 s }]"].flatMap((one) => ["--set", one]);
+    const set = ["duration=1 min", "routing=known", "faults=[{ who: [node-1], at: 40 s }]"].flatMap((one) => [
+      "--set",
+      one,
+    ]);
     const flags = ["--only", "deadband", "--out", "./out", "--trace", "--json", ...set];
     const { assumptions } = JSON.parse((await calledIn(folder, "run", "./s.yaml", ...flags)).stdout);
     expect(assumptions.join()).toMatch(/stronger than -94 dBm.*listen before talk.*leaves sleep/);

@@ -43,12 +43,14 @@ describe("resonance new", () => {
   }
 
   // The firmware needs a compiler, and is tested with it.
-  it.each(CUSTOM_FAMILIES)("writes a %s whose scenario asks nothing, and runs without a warning", async (family) => {
+  it.each(CUSTOM_FAMILIES)("writes a %s whose scenario asks nothing, and has no avoidable warning", async (family) => {
     const folder = project();
     scaffoldProject(family, join(folder, "mine"));
     const { code, stdout, stderr } = await calledIn(folder, "run", "./mine/mine.yaml", "--json");
     expect(code, stderr).toBe(0);
-    expect(JSON.parse(stdout).diagnostics.filter(({ level }) => level === "warning")).toEqual([]);
+    const warnings = JSON.parse(stdout).diagnostics.filter(({ level }) => level === "warning");
+    // That objective reads the battery's charge, so only its lifetimes hold for a draining network.
+    expect(warnings.map(({ code }) => code)).toEqual(family === "objective" ? ["charge-read"] : []);
   });
 
   it("writes rules whose types and tests work", async () => {

@@ -21,6 +21,7 @@ const at = (name) => join(temporary.folder, name);
 
 const RANGE = `title: Delivery against distance
 duration: 10 min
+warmup: 0 s
 nodes: { count: 1, placement: { kind: line, spacing: 100 m } }
 radio: { kind: ieee802154, listening: always-on, retries: 0, sensitivity: -100 dBm }
 channel: { pathLoss: { exponent: 3, shadowing: 8 dB } }
@@ -105,6 +106,7 @@ it.each([
   const { study } = await sweep({
     title: "Out of range",
     duration: "10 min",
+    warmup: "0 s",
     sensor: { kind: "vibration", every: "60 s" },
     encoder: { kind: "level-hdc", range: ["0 Hz", "200 Hz"] },
     protocols: Object.fromEntries(

@@ -13,6 +13,8 @@ export interface ReadingSummary {
   readonly noiseBand: number;
   /** The median of the readings that are no alarm; `undefined` if all are. */
   usualReading(limits: LevelLimits): number | undefined;
+  /** Of recorded readings, whether one has exactly this value. */
+  includes?(value: number): boolean;
   /** Of recorded readings, the largest change that a deadband withholds, and the smallest that it sends. */
   changesAround?(deadband: number): readonly [withheld: number, sent: number];
 }
@@ -55,6 +57,7 @@ export function summariseRecordings(recordings: readonly Float64Array[]): Readin
       const usual = sorted.filter((value) => !isInAlarm(value, limits, false));
       return usual.length === 0 ? undefined : quantile(usual, 0.5);
     },
+    includes: (value) => sorted.includes(value),
     changesAround(deadband) {
       let withheld = 0;
       let sent = Number.POSITIVE_INFINITY;

@@ -7,7 +7,7 @@ import { deriveGateways, deriveSettings, deriveWarmup } from "./defaults/derive.
 import { findQuestions, type Question } from "./defaults/questions.ts";
 import { type SensorFacts, Site } from "./defaults/site.ts";
 import { deriveTestAlarms } from "./defaults/test-alarms.ts";
-import { deriveEncoder, deriveVectors, moveBetweenSteps } from "./defaults/vectors.ts";
+import { anchorLevels, deriveEncoder, deriveVectors, moveBetweenSteps } from "./defaults/vectors.ts";
 import type { FreeSettings, MutableSettings } from "./description.ts";
 import { takeNetworkOverrides } from "./network-overrides.ts";
 import { takeOwnDimensions } from "./own-dimensions.ts";
@@ -104,6 +104,7 @@ const PASSES: { readonly [name: string]: Pass } = {
     deriveTestAlarms(site);
     moveBetweenSteps(site, deadbands);
     deriveEncoder(site, deadbands);
+    anchorLevels(site, deadbands);
     draft.questions = findQuestions(site, filtered);
     deriveSettings(site);
     // Like a written one, the common link must reach the protocols that have a radio of their own.

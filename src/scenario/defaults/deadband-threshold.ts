@@ -24,6 +24,14 @@ export interface WrittenDeadband {
   readonly path: SettingPath;
   /** The value that the user wrote, if `value` was moved between two steps of a log. */
   readonly movedFrom?: string | number;
+  /** Readings of a log that the encoder's levels should meet. The range may then move by half a level. */
+  readonly anchors?: readonly Anchor[];
+}
+
+/** A reading that must not be rounded in one direction, as one at an alarm's limit must not be rounded across it. */
+export interface Anchor {
+  readonly value: number;
+  readonly outwards: 1 | -1;
 }
 
 /** A deadband with the encoder that must resolve it. Values are in the sensor's unit. */
@@ -94,7 +102,7 @@ export function fitThresholds(
     const encoder = encoderOf(entry, root);
     const scale = readScale(written, encoder);
     if (Array.isArray(scale)) return scale;
-    const fitted = fitFilter(scale, keepsEncoders);
+    const fitted = fitFilter(scale, keepsEncoders, written.anchors);
     if (fitted === undefined) {
       const least = printQuantity("sensor", roundUp((STEPS_MIN * (scale.high - scale.low)) / scale.steps), scale.unit);
       const expected = `at least ${least}, which is ${STEPS_MIN} of the encoder's ${scale.steps} steps`;
@@ -133,10 +141,28 @@ export function encoderOf({ encoder }: FreeSettings, root: FreeSettings): unknow
 function fitFilter(
   { deadband, low, high, unit, steps }: Scale,
   keepsRange: boolean,
+  anchors: readonly Anchor[] = [],
 ): { threshold: number; range: unknown[] } | undefined {
   const stepsInDeadband = Math.floor((deadband * steps) / (high - low) - (keepsRange ? 0 : 0.5) + ROUNDING) + 0.5;
   if (stepsInDeadband < STEPS_MIN) return undefined;
   const margin = Math.max(0, (steps * deadband) / stepsInDeadband - (high - low)) / 2;
-  const range = [low - margin, high + margin].map((end) => printQuantity("sensor", Number(end.toPrecision(12)), unit));
+  const shift = shiftToAnchors(low - margin, deadband / stepsInDeadband, anchors);
+  const ends = [low - margin + shift, high + margin + shift];
+  const range = ends.map((end) => printQuantity("sensor", Number(end.toPrecision(12)), unit));
   return { threshold: Number((stepsInDeadband / steps).toPrecision(9)), range };
+}
+
+/** A level lies this share of a step inside its anchor, so that no floating-point error carries it across. */
+const INSIDE_SHARE = 1e-4;
+
+/** The shift of the levels that puts one at an anchor, and rounds no other anchor outwards if that is possible. */
+function shiftToAnchors(firstLevel: number, step: number, anchors: readonly Anchor[]): number {
+  const roundingOf = (value: number, shift: number): number => {
+    const level = (value - firstLevel - shift) / step;
+    return (Math.round(level) - level) * step;
+  };
+  const shifts = anchors.map(({ value, outwards }) => -roundingOf(value - outwards * INSIDE_SHARE * step, 0));
+  const keepsAll = (shift: number): boolean =>
+    anchors.every(({ value, outwards }) => outwards * roundingOf(value, shift) < 0);
+  return shifts.find(keepsAll) ?? shifts.at(0) ?? 0;
 }

@@ -11,6 +11,7 @@ import type { FittedVectors } from "../resolved.ts";
 import { isSettings, sectionOf, valueAt } from "../shape.ts";
 import type { InvalidSetting, SettingPath } from "../value-error.ts";
 import {
+  type Anchor,
   dimensionsFor,
   encoderOf,
   readScale,
@@ -90,6 +91,24 @@ export function moveBetweenSteps(site: Site, deadbands: Map<string, WrittenDeadb
 }
 
 /**
+ * A derived range could put the levels halfway between a log's steps, which rounds every reading by the most, and one at a limit into an
+ * alarm. The levels therefore meet the limits that the log reaches, or else one of its steps.
+ */
+export function anchorLevels(site: Site, deadbands: Map<string, WrittenDeadband>): void {
+  const summary = site.facts?.length === 1 ? site.facts[0].summarise?.() : undefined;
+  if (summary?.includes === undefined || !site.derived.some(({ path }) => path === "encoder.range")) return;
+  const { outside, below = outside?.[0], above = outside?.[1] } = site.audience.alarm ?? {};
+  const limits = [
+    { value: above, outwards: 1 },
+    { value: below, outwards: -1 },
+  ].filter((limit): limit is Anchor => limit.value !== undefined && summary.includes!(limit.value));
+  for (const [name, written] of deadbands) {
+    const step: Anchor[] = written.movedFrom === undefined ? [] : [{ value: summary.low, outwards: 1 }];
+    deadbands.set(name, { ...written, anchors: limits.length > 0 ? limits : step });
+  }
+}
+
+/**
  * Sizes and packs the vectors of each row of Resonance with `level-hdc`.
  * @param deadbands the thresholds in the sensor's unit. One that a board cannot align is replaced by the next wider one that it can
  */
@@ -123,7 +142,11 @@ export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband
     });
     if (dimensions < dimensionsFor(scale, STEPS_MIN)) {
       const widened = roundUp((2 * STEPS_MIN * (scale.high - scale.low)) / dimensions);
-      deadbands.set(row.name, { path: deadband!.path, value: printQuantity("sensor", widened, scale.unit) });
+      deadbands.set(row.name, {
+        path: deadband!.path,
+        anchors: deadband!.anchors ?? [],
+        value: printQuantity("sensor", widened, scale.unit),
+      });
     }
   }
   return { sizes, coarser };

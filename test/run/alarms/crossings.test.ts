@@ -93,8 +93,9 @@ describe("a change of exactly the deadband", () => {
     for (const value of tenths) if (Math.abs(value - sent.at(-1)!) > steps) sent.push(value);
     return sent.length;
   };
-  const compare = (log: object, deadband: number) =>
+  const compare = (log: object, deadband: number, more = {}) =>
     resultOf({
+      ...more,
       ...{ ...ONE_NODE, topology: undefined, sensor: log, radio: { kind: "ieee802154", listening: "sleepy-leaf" } },
       nodes: { ...ONE_NODE.nodes, placement: { kind: "line", spacing: "2 m" } },
       compare: { deadband, only: ["mqtt-sn", "resonance"] },
@@ -110,6 +111,20 @@ describe("a change of exactly the deadband", () => {
       expect(diagnostics.map(({ code }) => code)).not.toContain("coarser-filter");
     },
   );
+
+  it.each([
+    [0.1, { above: 20.7 }],
+    [0.3, { above: 20.8 }],
+    [0.5, { below: 19.3 }],
+  ])("at %s, Resonance rounds no reading at the limit %o into an alarm", (deadband, alarm) => {
+    const { protocols } = compare(sensor, deadband, { audience: { alarm } });
+    const [plain, own] = [protocols["mqtt-sn"], protocols.resonance].map(({ metrics }) => [
+      metrics.falseAlarms,
+      metrics.missedEvents,
+    ]);
+    expect(protocols.resonance.metrics.events).toBeGreaterThan(0);
+    expect(own).toEqual(plain);
+  });
 
   it("makes the filters unequal where the encoder cannot separate the log's steps", () => {
     const sixteenths = Array.from({ length: 900 }, (_, i) =>

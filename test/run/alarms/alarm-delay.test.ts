@@ -151,6 +151,12 @@ describe("test alarms", () => {
     expect(conclusion.groups[0].protocols[0].isEligible).toBe(false);
   });
 
+  it("decide the limit where the written site has no alarm of its own", async () => {
+    const asked = { ...star, nodes: { ...star.nodes, gateways: 1 }, verdict: { ...star.verdict, also: "usual" } };
+    const { conclusion } = await sweep(asked as never, { seeds: 2, workers: 1 });
+    expect(conclusion.groups[0].protocols[0].isEligible).toBe(true);
+  });
+
   it("are repeated by a stored run", () => {
     const { result, resolvedText } = run(loadScenario({ ...star, faults } as never));
     const again = run(loadScenario(logs.write("stored.yaml", resolvedText))).result;

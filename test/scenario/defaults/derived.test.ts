@@ -28,6 +28,9 @@ const derivedIn = ({ derived }, path: string) => derived.find((setting) => setti
 
 describe("a derived value", () => {
   it.each<[string, readonly string[], unknown]>([
+    ["sensor.episode.direction", ["audience.alarm={ above: 6 °C }"], "up"],
+    ["sensor.episode.direction", ["audience.alarm={ below: 2 °C }"], "down"],
+    ["sensor.episode.direction", ["audience.alarm={ outside: [2 °C, 6 °C] }"], undefined],
     ["warmup", [], "70 min"],
     ["warmup", ["duration=1 h"], "30 min"],
     ["warmup", ["faults=[{ who: gateways, at: 50 min }, { who: node-1, at: 20 min }]"], "20 min"],

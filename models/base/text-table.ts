@@ -65,16 +65,19 @@ export class TextTable {
     return this.texts.map((_, index) => (this.#prefixes?.[index] ?? "") + mask(this.withoutState(index)));
   }
 
-  /** An index that the texts of one state share which differ only in words with digits. */
+  /** An index that the texts of one state share which differ only in words with digits, and in their signs. */
   templateOf(index: number): number {
     if (this.#templates === undefined) {
-      const masked = this.masked(maskDigits);
+      const masked = this.masked((text) => maskDigits(text.replace(SIGN, "")));
       const indices = new Map(masked.map((maskedText, at) => [maskedText, at]));
       this.#templates = masked.map((maskedText) => indices.get(maskedText)!);
     }
     return this.#templates[index];
   }
 }
+
+/** The sign of a number, as opposed to a hyphen within a name. */
+const SIGN = /(?<![\p{L}\p{N}_-])[+\u2212-](?=\p{Nd})/gu;
 
 const MAX_QUOTED_LENGTH = 80;
 

@@ -985,6 +985,7 @@ const CHANGES: { readonly [version: string]: readonly ResultChange[] } = {
     },
   ],
   "0.17.0": [
+    { onlyWith: ["texts"], text: "A deadband's `numbers: false` also masks a number's sign." },
     {
       onlyWith: ["studies"],
       text: "The search of `tune` repairs a mode before it gives it up, puts a price on a rare cut-off, tries its rivals' radio, and keeps to TSCH's slotframes that form a network. No winner is named while a loser's search was cut short.",

@@ -27,3 +27,8 @@ it("refuses to keep numbers while it masks codes", () => {
     expect.objectContaining({ path: "numbers" }),
   );
 });
+
+it("a deadband's mask covers a number's sign, but no hyphen within a name", () => {
+  const table = new TextTable(["Temp 93", "Temp -93", "Temp +4", "pump-1", "pump 1"]);
+  expect(groupsOf(table.texts.map((_, index) => table.templateOf(index)))).toEqual([0, 0, 0, 3, 4]);
+});

@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { type AlarmRule, estimateAlarms } from "./alarm-intervals.ts";
@@ -90,8 +91,10 @@ export function findSlowerAlarm(
     const arrivalUs = arrivals(alarm);
     // One that may still arrive counts until the end of the run.
     const isLost = arrivalUs === Infinity && alarms.endUs[alarm] + settlingUs < durationUs;
-    // A message is not sampled.
-    const samplingUs = sensor!.texts ? 0 : Math.min(samplePeriodUs, startUs - sensor!.timeUs(first - 1));
+    // A message is not sampled, and a gap in a log is the logger's absence.
+    const longestUs = sensor!.hasRandomGaps ? Infinity : ABSENT_PERIODS * samplePeriodUs;
+    const sinceUs = startUs - sensor!.timeUs(first - 1);
+    const samplingUs = sensor!.texts ? 0 : sinceUs > longestUs ? samplePeriodUs : sinceUs;
     const delayS = isLost ? Infinity : (samplingUs + Math.min(arrivalUs, durationUs) - startUs) / US_PER_S;
     if (found !== undefined && delayS < (found.delayS ?? Infinity)) continue;
     const isDown = diedUs[node] <= startUs || outages?.(node).some((down) => isDuring(startUs, down.fromUs, down.toUs));

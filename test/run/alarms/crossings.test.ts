@@ -4,7 +4,7 @@ import { loadScenario } from "../../../src/index.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { logFolder, ONE_NODE, resultOf, slowestOf } from "./site.ts";
 
-const { logOf } = logFolder();
+const { logs, logOf } = logFolder();
 
 /** It warms by 0.05 a minute through the limit of 30, and cools again. */
 const RAMP = Array.from({ length: 160 }, (_, i) => Number((27.23 + 0.05 * Math.min(i, 160 - i)).toFixed(2)));
@@ -79,6 +79,15 @@ it("with crossings sent, no filter misses an alarm of a random walk, or raises a
     { seed: 196, numRuns: 25 },
   );
   expect(withMisses).toBeGreaterThan(5);
+});
+
+it("an alarm's delay has the wait that its log really had", () => {
+  const rows = [0, 1, 2, 3, 5.5, 6.5, 7.5].map(
+    (minute, i) => `${new Date(Date.UTC(2026, 0, 1) + minute * 60e3).toISOString()},${i < 4 ? 20 : 40}`,
+  );
+  const sensor = { kind: "csv", file: logs.write("uneven.csv", ["timestamp,value", ...rows].join("\n")) };
+  const { protocols } = resultOf({ ...ONE_NODE, sensor, audience: { alarm: { above: 30 } }, protocols: ["send-all"] });
+  expect(protocols["send-all"].metrics.alarmDelayS).toBeCloseTo(150, 1);
 });
 
 describe("a change of exactly the deadband", () => {

@@ -157,7 +157,7 @@ tr:has(+.description)>*{padding-bottom:.1rem}
 .lead .scroll :is(th,td){padding-block:.15rem;font-size:.85rem}
 .lead figure{border:0;padding:0}
 .lead .figures{display:block}
-.lead .save{top:0;right:0}
+.lead .save{position:static;justify-content:flex-end}
 .lead .paper svg{max-width:33rem;max-height:28rem;margin:auto}
 #paper-answer svg{max-width:33rem;margin:auto}
 :is(#paper-curves,#paper-curves-narrow) svg{max-width:none;max-height:none}

@@ -5,7 +5,7 @@ import { count, duration, formatCountOf } from "../../../models/base/number-form
 import { sumOf } from "../../../models/base/sums.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
-import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { ALARM_DELAY, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { variedPaths } from "../../scenario/sweep/axis.ts";
 import { isInference } from "../../study/candidates.ts";
 import { findUninformedArms } from "../../study/error-metric.ts";
@@ -19,12 +19,15 @@ import { isOneProtocolSwept } from "../../views/summary/rows.ts";
 import { mixesLinks, siteTables } from "../../views/summary/site-table.ts";
 import { intervalText } from "../../views/versus/footing-text.ts";
 
+const SLOWEST = "the longest of all seeds, with a range up to the end of their 95 % interval";
+
 /**
  * The method of the intervals, so that it can be cited.
  * @param metrics those in the output
  */
 export function methodText(method: IntervalMethod, metrics: readonly string[], hasRatios = false): string {
   if (method === "none") return "One seed gives no intervals, and a small difference may reverse with the next.";
+  if (metrics.length === 1 && metrics[0] === ALARM_DELAY) return `Each alarm delay is ${SLOWEST}.`;
   const name =
     method === "student"
       ? "Means over seeds with Student's t intervals (95 %)"
@@ -33,7 +36,8 @@ export function methodText(method: IntervalMethod, metrics: readonly string[], h
   const isCounted = metrics.some((metric) => metricMethod(metric, method) === "student-wilson");
   const shares = isCounted ? ", widened to Wilson's for shares" : "";
   const alarms = metrics.includes(MISSED_ALARMS) ? "; missed alarms: pooled, Wilson's interval with design effect" : "";
-  return `${name}${shares}${ratios}${alarms}.`;
+  const delays = metrics.includes(ALARM_DELAY) ? `; alarm delay: ${SLOWEST}` : "";
+  return `${name}${shares}${ratios}${alarms}${delays}.`;
 }
 
 const RADIO_NAMES: ReadonlyMap<string, string> = new Map([

@@ -1,7 +1,7 @@
 /** The estimates of a study as CSV. */
 import type { CsvCell, CsvTable } from "../../../reports/csv.ts";
 import { metricColumn } from "../../run/metrics/metric-columns.ts";
-import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { ALARM_DELAY, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { type Estimate, type IntervalMethod, metricMethod, statisticOf } from "../../study/estimate.ts";
 import type { MatchedStudy } from "../../study/matched-comparison.ts";
 import { buildSeries } from "../../study/series.ts";
@@ -24,7 +24,7 @@ export function estimateCells(
     estimate?.interval?.high,
     estimate?.n ?? 0,
     estimate?.interval === undefined ? "none" : metricMethod(metric, method),
-    metric === MISSED_ALARMS ? "pooled" : statisticOf(method),
+    metric === MISSED_ALARMS ? "pooled" : metric === ALARM_DELAY ? "max" : statisticOf(method),
     metricColumn(metric)?.unit ?? "",
   ];
 }

@@ -171,7 +171,8 @@ function startExplorer({ vega, showTip, download, element }) {
       ].join("");
       runs.replaceChildren();
       name = xMetric === undefined ? `${kind}-${metric.path}` : `${metric.path}-by-${xMetric.path}`;
-      csv = csvOf(marks, metric, xMetric);
+      // A value that cannot be drawn, such as a lost alarm's delay, keeps its row.
+      csv = csvOf(all, metric, xMetric);
       view?.finalize();
       const runtime = vega.parse(specOf(layout, metric, xMetric, marks, isLog), undefined, { ast: true });
       view = new vega.View(

@@ -198,7 +198,7 @@ function makeValid(scenario: Scenario, { placement, settings }: Place): Scenario
   return valid;
 }
 
-/** Keeps unbounded lists short. */
+/** Keeps lists short. Thousands of entries would make a file of a megabyte, which takes seconds to parse. */
 function lengthsOf({ minimumLength = 0, maximumLength = Math.max(minimumLength, 3) }: List) {
-  return { minLength: minimumLength, maxLength: maximumLength };
+  return { minLength: minimumLength, maxLength: Math.max(minimumLength, Math.min(maximumLength, 50)) };
 }

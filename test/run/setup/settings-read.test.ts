@@ -236,6 +236,7 @@ const SCENARIOS: readonly string[][] = [
 const READ_ELSEWHERE = [
   "compare",
   "resolved",
+  "tuned",
   "description",
   "epoch",
   "nodes.boardFrom",

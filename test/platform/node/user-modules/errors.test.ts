@@ -101,7 +101,7 @@ describe("a user module", () => {
 
 describe("the settings of a user protocol", () => {
   it.each([
-    ["fanout: 1", "fanout: 0", "s.yaml:8:51 protocols.mine.fanout: found 0, expected a whole number of at least 1."],
+    ["fanout: 1", "fanout: 0", "s.yaml:9:51 protocols.mine.fanout: found 0, expected a whole number of at least 1."],
     ["fanout: 1", "fanot: 1", "id you mean fanout?"],
     ["./gossip.ts", "./gosip.ts", "expected a readable module"],
     ["./gossip.ts", "gossip", "expected the path of a module"],
@@ -152,7 +152,9 @@ describe("nondeterministic code", () => {
   it("is not reported for host.random()", async () => {
     const { code, stdout } = await runOf(skippingSamplesIf("host.random() < 0.5"), "--json");
     expect(code).toBe(0);
-    expect(JSON.parse(stdout).warnings).toEqual([]);
+    // Without a warm-up, a node that skips its first samples is unknown for a while.
+    const warnings = JSON.parse(stdout).diagnostics.filter(({ level }) => level === "warning");
+    expect(warnings.map(({ code }) => code)).toEqual(["no-estimate"]);
   });
 });
 

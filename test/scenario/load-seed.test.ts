@@ -2,13 +2,16 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { stringify } from "yaml";
 import { ScenarioLoader } from "../../src/scenario/load.ts";
+import { derivedScenarioOf } from "../support/scenarios.ts";
 import { scenarios } from "./arbitrary.ts";
 import { loadedData } from "./loaded-data.ts";
 
 it("a further seed gives the scenario or the problems that loading it anew gives", () => {
   const seeds = fc.array(fc.oneof(fc.string(), fc.constantFrom("", "1e3", "a/2")), { minLength: 2, maxLength: 3 });
   const property = fc.property(scenarios(), seeds, (scenario, all) => {
-    const loader = new ScenarioLoader(stringify(scenario), { file: "any.yaml" });
+    // Jobs, which load further seeds, carry resolved scenarios.
+    const { readable } = derivedScenarioOf(stringify(scenario));
+    const loader = new ScenarioLoader(stringify(readable), { file: "any.yaml" });
     for (const seed of all) expect(loadedData(loader.loadSeed(seed))).toEqual(loadedData(loader.load([], seed)));
   });
   fc.assert(property, { numRuns: 20 });

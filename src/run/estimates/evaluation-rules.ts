@@ -40,6 +40,8 @@ export interface EvaluationInput {
   readonly heartbeats: readonly Heartbeat[];
   /** Whether a node's filter explains a reading that starts an alarm and was not published. Default: no. */
   filtersCrossings?(node: number): boolean;
+  /** The step to which the protocol's encoder rounds a reading. */
+  readonly levelWidth?: number | undefined;
   /** With a list of encoders: each node's index in it. */
   readonly encoderOfNode?: ArrayLike<number> | undefined;
   /** Each node's time of death, or `Infinity`. */

@@ -5,7 +5,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
-import { type AlarmRule, estimateAlarms } from "./alarm-intervals.ts";
+import { type AlarmRule, alarmBounds, estimateAlarms } from "./alarm-intervals.ts";
 import type { EventIntervals } from "./detection.ts";
 import type { EstimateRecord, UpdateSeries } from "./estimate-record.ts";
 import { type EvaluationInput, type EvaluationRules, rulesFor } from "./evaluation-rules.ts";
@@ -83,6 +83,11 @@ export function findSlowerAlarm(
   const rules = rulesFor(input.rules, node);
   const arrivals = findArrivals(alarms, view, nodes[node], rules, durationUs);
   const mayWithhold = rules.alarm !== undefined && rules.alarm.rate === undefined && input.filtersCrossings?.(node);
+  // A value further away was misread, as between encoders that are not aligned.
+  const isNearLimit = (value: number): boolean => {
+    const { low, high } = alarmBounds(rules.alarm);
+    return Math.min(Math.abs(value - low), Math.abs(value - high)) <= (input.levelWidth ?? 0);
+  };
   let found = slowest;
   for (const [alarm, startUs] of alarms.startUs.entries()) {
     const first = sensor!.countBefore(startUs);
@@ -109,18 +114,23 @@ export function findSlowerAlarm(
         mayWithhold === true &&
         arrivalUs > startUs &&
         !isDown &&
-        (!record.wasPublished(node, startUs) || arrivesRounded(view.updates, startUs, arrivalUs)),
+        (!record.wasPublished(node, startUs) || arrivesRounded(view.updates, startUs, arrivalUs, isNearLimit)),
       ...(fault && { fault }),
     });
   }
   return found;
 }
 
-/** Whether the reading that was taken at this time arrived before the alarm did, and so was rounded back across the limit. */
-function arrivesRounded(updates: UpdateSeries, takenUs: number, arrivalUs: number): boolean {
+/** Whether the reading that was taken at this time arrived before the alarm did, rounded back across the limit. */
+function arrivesRounded(
+  updates: UpdateSeries,
+  takenUs: number,
+  arrivalUs: number,
+  isNearLimit: (value: number) => boolean,
+): boolean {
   const first = bisectFirst(-1, updates.length, (at) => updates.atUs(at) >= takenUs);
   for (let i = first; i < updates.length && updates.atUs(i) < arrivalUs; i++)
-    if (updates.takenUs(i) === takenUs) return true;
+    if (updates.takenUs(i) === takenUs) return isNearLimit(updates.value(i));
   return false;
 }
 

@@ -17,8 +17,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const DELTA = "protocols.mqtt.delta";
 const THRESHOLD = "protocols.resonance.threshold";
-const mqtt = { kind: "mqtt-deadband", delta: "2 Hz" };
-const resonance = { threshold: 0.05 };
+const mqtt = { kind: "mqtt-deadband", delta: "2 Hz", payload: "json" };
+const resonance = { threshold: 0.05, vector: "trit5" };
 const scenario = {
   title: "Limits",
   duration: "20 min",

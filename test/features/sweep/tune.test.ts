@@ -4,7 +4,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { concludeStudy, marginOf } from "../../../src/study/conclusion/index.ts";
+import { marginOf } from "../../../src/study/conclusion/decision.ts";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { leaderSettingTables } from "../../../src/views/study/tuned-tables.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
@@ -119,8 +120,8 @@ describe("a tuned sweep", () => {
     const merged = await countRuns();
     expect(runsOf(await swept("merged"))).toEqual(runsOf(tuned));
     expect(tunedText("merged")).toBe(tunedText("first"));
-    // The shards had done the whole search.
-    expect(await countRuns()).toBe(merged);
+    // The shards had done all of the search but the few runs in which a protocol tries its rival's radio.
+    expect(await countRuns()).toBeLessThan(1.05 * merged);
   });
 
   it("can repeat a run of its search, and one of its confirmation", async () => {

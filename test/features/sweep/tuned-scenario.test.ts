@@ -135,7 +135,8 @@ describe("RPL against a flood, with a timed fault", () => {
     protocols: { routed: { kind: "send-all" }, flood: { kind: "send-all", route: "flood", ttl: 1, phase: "off" } },
     verdict: { by: "lifetime", require: ["pdr >= 50 %"] },
     repeat: { seeds: 6 },
-    tune,
+    // A loser whose search is cut short would leave the outcome undecided too.
+    tune: { ...tune, budget: 200 },
   });
 
   it("has no winner until the warm-up that the warning names lets RPL's timers settle", async () => {

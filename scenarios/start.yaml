@@ -60,5 +60,5 @@ protocols:
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { beacon: 337 s, guard: 2 ms }
     radio: { ccaThreshold: 8 dB, listening: { interval: 710 ms } }
-show: [p90 latency] # the rows were tuned for it; their alarm delay is mostly the wait for a sample
+show: [lifetime, p90 latency] # the rows were tuned for these; their alarm delay is mostly the wait for a sample
 repeat: { seeds: 3 }

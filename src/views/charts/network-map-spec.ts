@@ -84,7 +84,7 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
     mark: {
       type: "text",
       fontSize: { expr: `min(10, ${diameterPx} - 2)` },
- opacity: { expr: `${diameterPx} < ${NUMBERED_NODE.legiblePx} ? 0 : 1` },
+      opacity: { expr: `${diameterPx} < ${NUMBERED_NODE.legiblePx} ? 0 : 1` },
       fontWeight: "bold",
       color: "#16181d",
       tooltip: null,

@@ -1,5 +1,6 @@
 /** The explorer of a sweep's page, in Chromium. */
 import { join } from "node:path";
+import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
@@ -21,7 +22,7 @@ const METRICS = "[name=explorer] [name=metric]";
 describe.skipIf(chromiumPath === undefined)("the explorer", () => {
   const { folder, write, remove } = temporaryFolder();
   const file = join(folder, "out/report.html");
-  let browser;
+  let browser: Browser;
   beforeAll(async () => {
     expect(await called("sweep", write("site.yaml", SCENARIO), "--out", join(folder, "out"))).toMatchObject({
       code: 0,

@@ -3,7 +3,12 @@ duration: 200 min
 warmup: 80 min
 nodes:
   { count: 20, gateways: 1, board: nrf52840, clockDrift: 20 ppm, placement: { kind: grid, spacing: 40 m, columns: 5 } }
-radio: { kind: ieee802154, ccaThreshold: 5 dB, listening: { kind: lpl, interval: 250 ms, guard: 2 ms, afterCorruptCopy: listen } }
+radio:
+  {
+    kind: ieee802154,
+    ccaThreshold: 5 dB,
+    listening: { kind: lpl, interval: 250 ms, guard: 2 ms, afterCorruptCopy: listen },
+  }
 channel: { environment: office }
 battery: { kind: linear, capacity: 100 mAh }
 sensor:

@@ -10,7 +10,12 @@ nodes:
     clockDrift: 20 ppm,
     placement: { kind: grid, spacing: 25 m, columns: 10 },
   }
-radio: { kind: ieee802154, ccaThreshold: 5 dB, listening: { kind: lpl, interval: 250 ms, phase: steered, guard: 2 ms, afterCorruptCopy: listen } }
+radio:
+  {
+    kind: ieee802154,
+    ccaThreshold: 5 dB,
+    listening: { kind: lpl, interval: 250 ms, phase: steered, guard: 2 ms, afterCorruptCopy: listen },
+  }
 channel: { environment: factory }
 battery: { kind: linear, capacity: 40 mAh }
 sensor:

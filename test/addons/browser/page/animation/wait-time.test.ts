@@ -7,7 +7,7 @@ const DURATION_US = 3600e6;
 afterEach(() => vi.restoreAllMocks());
 
 it("does not extrapolate from a slow start-up", () => {
-  let respond;
+  let respond: (answer: object) => void;
   const engine = {
     ask: (_, onAnswer) => {
       respond = onAnswer;

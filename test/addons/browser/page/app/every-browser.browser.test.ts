@@ -42,7 +42,7 @@ const sweep = async (out: string, ...flags: string[]) => {
   return JSON.parse(stdout);
 };
 
-let grid;
+let grid: Awaited<ReturnType<typeof sweep>>;
 beforeAll(async () => {
   await sweep("one");
   grid = await sweep("grid", "--set", "protocols.deadband.delta=2,6,18");

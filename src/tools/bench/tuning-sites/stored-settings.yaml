@@ -11,7 +11,7 @@ hall:
         leaves: { kind: sleepy-leaf, pollInterval: 3600 s },
         retries: 15,
       }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: 254 min }
     payload: binary
     qos: -1
   gossip:
@@ -35,7 +35,7 @@ tunnel:
         leaves: { kind: sleepy-leaf, pollInterval: 3600 s },
         retries: 15,
       }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: 254 min }
     payload: binary
     qos: -1
   gossip:
@@ -53,7 +53,7 @@ cell:
     kind: mqtt-sn
     delta: 8 Hz
     radio: { listening: { interval: 1000 ms, guard: 2 ms }, txPower: 8 dBm, retries: 15 }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: 254 min }
     payload: binary
     qos: 0
     retryAfter: 2 min
@@ -71,7 +71,7 @@ conveyor:
     kind: mqtt-sn
     delta: 1.6 A
     radio: { listening: { interval: 500 ms, guard: 2 ms }, txPower: 8 dBm, retries: 15 }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: 254 min }
     payload: binary
     qos: 0
     retryAfter: 2 min
@@ -105,7 +105,7 @@ paper:
     payload: binary
     radio:
       { txPower: 8 dBm, listening: { interval: 2 s, guard: 2 ms }, leaves: { kind: sleepy-leaf, pollInterval: 1 h } }
-    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: off }
+    rpl: { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, routeLifetime: 254 min }
   full-stack:
     kind: resonance
     threshold: 0.2
@@ -131,7 +131,7 @@ roaming:
         redundancy: 1,
         probeInterval: off,
         disInterval: 512 s,
-        routeLifetime: off,
+        routeLifetime: 254 min,
         objective: of0,
       }
 near:
@@ -164,7 +164,14 @@ direct:
     payload: binary
     radio: { txPower: 8 dBm, retries: 15, listening: { kind: sleepy-leaf, pollInterval: 1 h } }
     rpl:
-      { minInterval: 32768 ms, doublings: 9, redundancy: 1, probeInterval: off, disInterval: 512 s, routeLifetime: off }
+      {
+        minInterval: 32768 ms,
+        doublings: 9,
+        redundancy: 1,
+        probeInterval: off,
+        disInterval: 512 s,
+        routeLifetime: 254 min,
+      }
 wander:
   flood:
     kind: deadband

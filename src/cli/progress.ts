@@ -1,5 +1,6 @@
 /** Progress display with time estimates: a self-replacing line on a terminal, occasional lines elsewhere. */
 import { formatCountOf } from "../../models/base/number-format.ts";
+import { printable } from "../../reports/terminal-text.ts";
 import type { JobStage } from "../features/command-result.ts";
 import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
 import type { RunResult } from "../run/result.ts";
@@ -245,9 +246,14 @@ export function stageText(
       : `building a network of ${formatCountOf(stage.nodes, "node")}`;
   if (stage.name === "drawing") return "rendering the page";
   const scope = stage.name === "training" && remainingMs !== undefined ? " for this network" : "";
-  const { isRepeat, isTrial } = stage.name === "simulating" ? stage : {};
+  const { isRepeat, isTrial, overloaded } = stage.name === "simulating" ? stage : {};
   const part = isRepeat ? " of the repeat that checks determinism" : isTrial ? " of the trials" : "";
-  return `${Math.floor(stage.done * 100)} %${part}, ${timeLeftText(remainingMs && remainingMs / 1000)}${scope}`;
+  return `${Math.floor(stage.done * 100)} %${part}, ${timeLeftText(remainingMs && remainingMs / 1000)}${scope}${overloadText(overloaded)}`;
+}
+
+/** "; mqtt overloads the channel", which also explains a slow run. */
+export function overloadText(protocol: string | undefined): string {
+  return protocol === undefined ? "" : `; ${printable(protocol)} overloads the channel`;
 }
 
 /** "about 7 s left". */

@@ -7,7 +7,7 @@ import { displayWidth, PLAIN, truncate } from "../../reports/terminal-text.ts";
 import type { ProvisionalTable } from "../features/sweep/index.ts";
 import type { SweepProgress, SweepStage } from "../study/progress.ts";
 import { canReplaceLines, liveStatus, type Stream } from "./live-status.ts";
-import { timeLeftText } from "./progress.ts";
+import { overloadText, timeLeftText } from "./progress.ts";
 
 /**
  * Creates the display; `clear` ends it. It has `onProvisional` only where a table can be replaced.
@@ -36,6 +36,7 @@ export function sweepDisplay(stream: Stream = process.stderr, now = () => perfor
 
 function stageText(stage: SweepStage): string {
   if (stage.name === "comparing") return "comparing the protocols";
+  if (stage.name === "reading") return `reading the scenario: ${formatCountOf(stage.done, "setting")}`;
   return `${stage.name}: ${count(stage.done)} of ${count(stage.total)} settings`;
 }
 
@@ -70,7 +71,7 @@ function workText(progress: SweepProgress, width: number): string {
   const cellsText = cells === 1 ? "" : ` over ${count(cells)} combinations`;
   const shareText = progress.done === undefined ? "" : `${Math.min(99, Math.floor(progress.done * 100))} %, `;
   const etaText = shareText + (maxLeftS === undefined ? timeLeftText(leftS) : timeLeftText(maxLeftS, "up to about"));
-  const leaderText = leader === undefined ? "" : `; ${leader}`;
+  const leaderText = overloadText(progress.overloaded) || (leader === undefined ? "" : `; ${leader}`);
   const seedsText = `${progress.phase ? `${progress.phase}: ` : ""}${count(seedsDone)} of ${count(seeds)} seeds`;
   // A simulation counts only once its whole job is saved, so the count would lag behind the share.
   const countText = shareText ? "" : `${count(simulationsDone)} of ${count(simulations)} simulations, `;

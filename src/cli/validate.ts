@@ -2,11 +2,15 @@
 
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import { TimeLimit } from "../platform/node/time-limit.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, set, switchFlag } from "./flags.ts";
 import { runBlocking } from "./interruption.ts";
 import { print, printResult, printToStderr } from "./terminal.ts";
+
+/** The checks and the timing of a sweep share this time, after the files are read. With the start, that makes about 10 s. */
+const CHECKS_MS = 8000;
 
 const resolved = switchFlag("resolved", "Print the scenario with all defaults filled in");
 
@@ -20,17 +24,20 @@ export const validate = Command.make(
     const set = yield* changesOf(options);
     const { validateScenario } = yield* Effect.promise(() => import("../features/validate/index.ts"));
     const warnEarly = json ? undefined : (warning: string) => void process.stderr.write(`Warning: ${warning}\n`);
-    const { estimateSweepTime, loadSearchCheck } = yield* Effect.promise(() => import("../features/sweep/index.ts"));
-    const checkSearch = yield* Effect.promise(loadSearchCheck);
+    const preview = yield* Effect.promise(async () =>
+      (await import("../features/sweep/index.ts")).previewSweep({ file, set, seed: undefined }),
+    );
+    const checkSearch = () => preview.findSearchProblems();
+    const limit = new TimeLimit(CHECKS_MS);
     const {
       isValid,
       scenario,
       canTimeSweep,
       notes = [],
       ...result
-    } = runBlocking(() => validateScenario(file, set, warnEarly, checkSearch));
+    } = runBlocking(() => validateScenario(file, set, { warnEarly, checkSearch, within: limit.within }));
     const timeSweep = attempt(async (signal) =>
-      canTimeSweep && !resolved ? estimateSweepTime({ file, set, seed: undefined }, signal) : undefined,
+      canTimeSweep && !resolved ? preview.estimateTime(limit, signal) : undefined,
     );
     if (!json) yield* printToStderr(...notes);
     if (resolved && scenario !== undefined) {
@@ -53,6 +60,6 @@ export const validate = Command.make(
 
 type Validated = { readonly diagnostics: readonly object[] };
 
-function withTime(data: Validated, { time, note }: { readonly time: object; readonly note: object }): object {
+function withTime(data: Validated, { time, note }: { readonly time: object | null; readonly note: object }): object {
   return { ...data, diagnostics: [...data.diagnostics, note], expectedTime: time };
 }

@@ -22,6 +22,8 @@ export type JobStage =
       readonly name: "simulating";
       readonly done: number;
       readonly protocol?: ProtocolProgress;
+      /** A running protocol whose channel is overloaded. */
+      readonly overloaded?: string;
       readonly isRepeat?: true;
       readonly isTrial?: true;
     }

@@ -46,6 +46,8 @@ export interface ProtocolRunOptions {
   readonly instants?: readonly TimedCallback[] | undefined;
   /** Read-only callback after each slice. */
   readonly sliceEnds?: ((world: World) => void) | undefined;
+  /** Is told now and then, in a long run, whether the channel is overloaded. */
+  readonly onLoad?: ((isOverloaded: boolean) => void) | undefined;
   /** Receives the figures that only a search needs. */
   readonly onSearchFigures?: ((figures: SearchFigures) => void) | undefined;
 }

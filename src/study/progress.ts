@@ -22,6 +22,8 @@ export interface SweepProgress {
   readonly maxLeftS?: number;
   /** The leading protocol over the completed seeds, as text. */
   readonly leader: string | undefined;
+  /** A protocol whose channel is overloaded in a running simulation. */
+  readonly overloaded?: string;
   /** Present if the sweep runs on a shared queue. */
   readonly queue?: QueueCapacity;
 }
@@ -38,8 +40,11 @@ export interface Count {
   readonly total: number;
 }
 
-/** What a sweep does while it does not simulate its plan. The first two count the cells that have new settings. */
-export type SweepStage = ({ readonly name: "checking" | "planning" } & Count) | { readonly name: "comparing" };
+/** What a sweep does while it does not simulate its plan. Each stage but the last counts the cells that have new settings. */
+export type SweepStage =
+  | { readonly name: "reading"; readonly done: number }
+  | ({ readonly name: "checking" | "planning" } & Count)
+  | { readonly name: "comparing" };
 
 /** Simulations in the moving average. Our choice. */
 const WINDOW = 200;

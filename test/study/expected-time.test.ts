@@ -1,6 +1,9 @@
 // The expected time of a sweep, with runs whose cost is made up.
+
+import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { estimateGridTime } from "../../src/features/sweep/expected-time.ts";
+import { createExecutor } from "../../src/features/sweep/run-sweep.ts";
 import { planStudyFromText, toJobBase } from "../../src/features/sweep/study-plan.ts";
 import { estimateSearchTime } from "../../src/features/sweep/tune/expected-search-time.ts";
 import { planSites } from "../../src/features/sweep/tune/search-jobs.ts";
@@ -80,6 +83,23 @@ it("keeps all probes within the budget, and says if they saw only a start-up", a
   const time = await estimateGridTime(plan, { code: "", executor: { run }, budgetS: 4 });
   expect(spent).toEqual([2, 2]);
   expect(time).toMatchObject({ isUpperBound: true, totalS: 60 * 200 });
+});
+
+it("does not call a sweep short if its probes ended in the set-up", async () => {
+  const timingOf = (isOfStartup) => () => ({ done: 1e-7, spentS: 1, steadyS: 0, isOfStartup });
+  expect([await estimate(timingOf(true)), await estimate(timingOf(undefined))]).toEqual([null, undefined]);
+});
+
+it("a probe waits for a free worker", async () => {
+  let [running, most] = [0, 0];
+  const run = async () => {
+    most = Math.max(most, ++running);
+    await setImmediate();
+    running--;
+  };
+  const executor = createExecutor(undefined, { run }, { workers: 2 });
+  await Promise.all(["run", "run", "probe"].map((kind) => executor.run({ kind }, new AbortController().signal)));
+  expect(most).toBe(2);
 });
 
 describe("the timing of a run", () => {

@@ -138,6 +138,7 @@ export function buildRowsFromPositions(field: PositionedField): RadioRows {
 
 /** Building this many links takes about 2 GB. Our choice: 10,000 nodes that all hear each other. */
 const LINKS_MAX = 100e6;
+export const FEWER_LINKS = "use fewer nodes, place them further apart, or lower radio.txPower";
 /** The links of this many nodes stand for those of all. */
 const SAMPLED_NODES = 64;
 
@@ -159,7 +160,7 @@ function checkLinkCount(field: PositionedField, cells: SpatialGrid, belowNoiseDb
       path: ["nodes", "placement"],
       found: `a site with about ${Math.round(links / 1e6)} million links`,
       expected: `at most ${LINKS_MAX / 1e6} million`,
-      hint: "use fewer nodes, place them further apart, or lower radio.txPower",
+      hint: FEWER_LINKS,
     });
 }
 

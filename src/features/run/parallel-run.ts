@@ -71,7 +71,7 @@ export async function simulateInParallel(
     for (let step = steps.next(); ; step = steps.next()) {
       if (step.done) return step.value;
       const { done } = step.value;
-      onStage({ ...toStage(names, step.value), done: done + others.progress() / names.length });
+      onStage({ ...others.overload(), ...toStage(names, step.value), done: done + others.progress() / names.length });
       startS ??= threadCpuS();
       if (others.isStarted) await (others.isAwaited ? sleep(POLL_MS) : setImmediate());
       else if ((threadCpuS() - startS) * Math.min(1, (1 - done) / done) > threadCostS)
@@ -111,7 +111,10 @@ function threadCpuS(): number {
 
 interface Delegation {
   readonly slices: Int32Array;
+  readonly overload: Int32Array;
   readonly controller: AbortController;
+  /** Whether the run has reached this protocol, and counts its progress itself. */
+  isTaken?: true;
   outcome?: DelegatedOutcome | Error;
 }
 
@@ -146,7 +149,14 @@ class DelegatedProtocols {
 
   /** The sum of the fractions done of the protocols not yet taken. */
   progress(): number {
-    return sumBy(this.#delegations.values(), ({ slices }) => Atomics.load(slices, 0)) / SLICES;
+    const later = [...this.#delegations.values()].filter(({ isTaken }) => !isTaken);
+    return sumBy(later, ({ slices }) => Atomics.load(slices, 0)) / SLICES;
+  }
+
+  /** Names a protocol whose channel is overloaded in another thread, if there is one. */
+  overload(): { readonly overloaded: string } | undefined {
+    const found = [...this.#delegations].find(([, { overload, outcome }]) => !outcome && Atomics.load(overload, 0));
+    return found && { overloaded: found[0] };
   }
 
   /** Waits for a protocol if another thread is simulating it. Protocols must be taken in order. */
@@ -154,7 +164,7 @@ class DelegatedProtocols {
     if (this.#unclaimed.includes(protocol)) this.#unclaimed.splice(this.#unclaimed.indexOf(protocol), 1);
     const delegation = this.#delegations.get(protocol);
     if (delegation === undefined) return undefined;
-    this.#delegations.delete(protocol);
+    delegation.isTaken = true;
     try {
       // A thread that is still loading or building would finish later than this one.
       if (Atomics.load(delegation.slices, 0) === 0) return undefined;
@@ -163,6 +173,7 @@ class DelegatedProtocols {
       return delegation.outcome instanceof Error ? undefined : delegation.outcome;
     } finally {
       this.isAwaited = false;
+      this.#delegations.delete(protocol);
       delegation.controller.abort();
     }
   }
@@ -181,10 +192,10 @@ class DelegatedProtocols {
     const hashes = Object.fromEntries(opened.files.map((file) => [file.written, contentKey(file)]));
     const source = { kind: "written", request, hashes } as const;
     for (let protocol = this.#unclaimed.pop(); protocol !== undefined; protocol = this.#unclaimed.pop()) {
-      const slices = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-      const delegation: Delegation = { slices, controller: new AbortController() };
+      const [slices, overload] = [0, 1].map(() => new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)));
+      const delegation: Delegation = { slices, overload, controller: new AbortController() };
       this.#delegations.set(protocol, delegation);
-      const job: ProtocolJob = { kind: "protocol", code, source, protocol, slices, tables, isChecked };
+      const job: ProtocolJob = { kind: "protocol", code, source, protocol, slices, overload, tables, isChecked };
       delegation.outcome = await this.#pool.call<DelegatedOutcome>(job, delegation.controller.signal);
       if (delegation.outcome instanceof Error) break;
       this.#options.onProtocolEnd?.(delegation.outcome.provisional);

@@ -130,14 +130,14 @@ export function reportWarnings(
 }
 
 /** @param names of all the run's protocols */
-export function toStage(names: readonly string[], { protocol: name, done, repeated }: Progress) {
+export function toStage(names: readonly string[], { protocol: name, done, repeated, isOverloaded }: Progress) {
   if (repeated !== undefined) return { name: "simulating", done: repeated, isRepeat: true } as const;
   const protocol = {
     name,
     done: Math.min(1, done * names.length - names.indexOf(name)),
     isLast: name === names.at(-1),
   };
-  return { name: "simulating", done, protocol } as const;
+  return { name: "simulating", done, protocol, ...(isOverloaded && { overloaded: name }) } as const;
 }
 
 /** Runs work on a run, and locates its errors with {@link throwRunError}. */

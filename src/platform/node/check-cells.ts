@@ -5,7 +5,7 @@ import { build } from "../../run/setup/build.ts";
 import { SetupError } from "../../run/setup/setup-error.ts";
 import { formatProblem, inCell, type ScenarioProblem } from "../../scenario/problem.ts";
 import { simulatingOutOfRange } from "../../scenario/resolved.ts";
-import { type Cell, countCells, firstCells, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
+import { type Cell, countCells, firstCell, firstCells, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
 import { toChanges, writtenConditions } from "../../scenario/sweep/check-conditions.ts";
 import { type LoadedSweep, type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { assignAxes, axesOf, axisGroups, restrictToAxes } from "../../scenario/sweep/protocol-axes.ts";
@@ -15,6 +15,7 @@ import { selectInSweep, selectProtocols } from "../../study/protocol-selection.t
 import type { Request } from "./command.ts";
 import { machineMemoryBytes } from "./machine-memory.ts";
 import { openLoaded, type ReadFile, readInputFile, setupProblem } from "./scenario-file.ts";
+import type { Within } from "./time-limit.ts";
 
 /** The check ends after this many cells, or nodes in all cells. Our choice: some seconds of work. */
 const MAX_CELLS = 10_000;
@@ -53,6 +54,8 @@ export interface CellCheck {
   readonly checked: number;
   /** The memory of each run checked. */
   readonly needs: readonly MemoryNeed[];
+  /** Whether a time limit ended the check, so that it lacks the conditions. */
+  readonly isStopped?: boolean;
 }
 
 /**
@@ -60,12 +63,24 @@ export interface CellCheck {
  * @param onProgress called before each cell
  */
 export function checkCells(
-  { text, only, maxNodes = MAX_NODES, ...options }: CellCheckOptions,
+  { text, only, ...options }: CellCheckOptions,
   onProgress?: (progress: Count) => void,
 ): CellCheck {
   const whole = loadSweep(text, options);
   if (!whole.ok) return { problems: whole.problems, checked: 0, needs: [] };
-  const sweep = selectInSweep(whole, only);
+  return checkLoadedCells(selectInSweep(whole, only), options, (work) => work(), onProgress);
+}
+
+/**
+ * Like {@link checkCells}, for a loaded sweep.
+ * @param within may end the check early; the result then covers the cells so far
+ */
+export function checkLoadedCells(
+  sweep: LoadedSweep,
+  { maxNodes = MAX_NODES, ...options }: Omit<CellCheckOptions, "text" | "only">,
+  within: Within,
+  onProgress?: (progress: Count) => void,
+): CellCheck {
   const request = { file: options.file, seed: options.seed, set: singleValueOverrides(options.set ?? []) };
   const files = new BoundedCache<ReturnType<ReadFile>>(MAX_CACHED_FILES);
   const read: ReadFile = (path, guest) => files.get(`${guest} ${path}`, () => readInputFile(path, guest));
@@ -104,19 +119,27 @@ export function checkCells(
   };
   const [firstSeed, ...otherSeeds] = sweep.seeds.slice(0, SEEDS_TRIED);
   const problems = new Map<string, ScenarioProblem>();
-  const cells = newValuesFirst(sweep, axisGroups(protocolAxes));
-  for (const cell of cells) {
-    onProgress?.({ done: checked, total: cells.length });
-    const found = findProblems(cell, firstSeed);
-    const isInvalid = found.length > 0 && otherSeeds.every((seed) => findProblems(cell, seed).length > 0);
-    for (const problem of isInvalid ? found : [])
-      if (!problems.has(formatProblem(problem))) problems.set(formatProblem(problem), inCell(problem, cell));
-    if (++checked === cells.length || nodes >= maxNodes || problems.size >= MAX_PROBLEMS) break;
-  }
-  const ofConditions = problems.size === 0 ? checkConditionRuns(sweep, cells[0], request, read) : [];
-  for (const problem of ofConditions) problems.set(formatProblem(problem), problem);
-  const isWhole = checked === cells.length && checked < MAX_CELLS;
-  return { problems: [...problems.values()], checked: isWhole ? countCells(sweep.axes, sweep.except) : checked, needs };
+  const isWhole = within(() => {
+    const cells = newValuesFirst(sweep, axisGroups(protocolAxes));
+    for (const cell of cells) {
+      onProgress?.({ done: checked, total: cells.length });
+      const found = findProblems(cell, firstSeed);
+      const isInvalid = found.length > 0 && otherSeeds.every((seed) => findProblems(cell, seed).length > 0);
+      for (const problem of isInvalid ? found : [])
+        if (!problems.has(formatProblem(problem))) problems.set(formatProblem(problem), inCell(problem, cell));
+      if (++checked === cells.length || nodes >= maxNodes || problems.size >= MAX_PROBLEMS) break;
+    }
+    return checked === cells.length && checked < MAX_CELLS;
+  });
+  const first = firstCell(sweep.axes, sweep.except)!;
+  const ofConditions = problems.size === 0 ? within(() => checkConditionRuns(sweep, first, request, read)) : [];
+  for (const problem of ofConditions ?? []) problems.set(formatProblem(problem), problem);
+  return {
+    isStopped: ofConditions === undefined,
+    problems: [...problems.values()],
+    checked: isWhole ? countCells(sweep.axes, sweep.except) : checked,
+    needs,
+  };
 }
 
 /** Sets up a cell under each named condition, so that a mistyped name, file or time is an error and not a result. */

@@ -1,7 +1,7 @@
 /** Simulates one protocol of a run inside a worker. */
 
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
-import { runProtocol } from "../../run/protocol-run.ts";
+import { type ProtocolRunOptions, runProtocol } from "../../run/protocol-run.ts";
 import { provisionalResult } from "../../run/provisional.ts";
 import type { DelegatedOutcome } from "../../run/run.ts";
 import { type BuiltScenario, build } from "../../run/setup/build.ts";
@@ -9,7 +9,7 @@ import { runToEnd, SLICES } from "../../run/slices.ts";
 import { Tabulation } from "../../run/tables/run-tables.ts";
 import { openJobScenario, type WrittenSource } from "./job-scenario.ts";
 
-interface DelegationOptions {
+interface DelegationOptions extends Pick<ProtocolRunOptions, "onLoad"> {
   /** Whether the outcome has the protocol's tables. */
   readonly tables: boolean | undefined;
   readonly isChecked?: boolean | undefined;
@@ -25,6 +25,8 @@ export interface ProtocolJob extends DelegationOptions {
   readonly protocol: string;
   /** This array has one element in shared memory, which counts the slices done. */
   readonly slices: Int32Array;
+  /** So has this one, which is 1 while the channel is overloaded. */
+  readonly overload: Int32Array;
 }
 
 /** All jobs of a thread belong to the same run, so the thread builds it once. */
@@ -40,18 +42,19 @@ export function simulateProtocol(job: ProtocolJob): DelegatedOutcome {
     if (!opened.ok) throw new Error(opened.failure);
     return build(opened.scenario, opened.text);
   });
-  return runToEnd(runDelegated(built, job.protocol, job), () => Atomics.add(job.slices, 0, 1));
+  const onLoad = (isOverloaded: boolean) => Atomics.store(job.overload, 0, Number(isOverloaded));
+  return runToEnd(runDelegated(built, job.protocol, { ...job, onLoad }), () => Atomics.add(job.slices, 0, 1));
 }
 
 /** Simulates one protocol for a run that is assembled elsewhere, and yields the fraction done. */
 export function* runDelegated(
   built: BuiltScenario,
   protocolName: string,
-  { tables, isChecked }: DelegationOptions,
+  { tables, isChecked, onLoad }: DelegationOptions,
 ): Generator<number, DelegatedOutcome> {
   const tabulation = tables ? new Tabulation(built, SLICES) : undefined;
   const protocol = built.protocols.find(({ name }) => name === protocolName)!;
-  const outcome = yield* runProtocol(built, protocol, { tabulation, isChecked });
+  const outcome = yield* runProtocol(built, protocol, { tabulation, isChecked, onLoad });
   return {
     ...outcome,
     tabulated: tabulation?.export(),

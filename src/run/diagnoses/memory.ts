@@ -1,11 +1,12 @@
 /**
- * Estimates a run's memory, which grows with its nodes, messages and deliveries, and compares it with the machine's. The caller supplies that, and
+ * Estimates a run's memory, which grows with its nodes, links, messages and deliveries, and compares it with the machine's. The caller supplies that, and
  * no result depends on it. The record lies in typed arrays, outside V8's heap and its limits.
  */
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatCountOf } from "../../../models/base/number-format.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
+import { FEWER_LINKS } from "../../../sim/net/air/rows-from-positions.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { subscribedSlots } from "../estimates/evaluated-subscribers.ts";
 import { type BuiltScenario, networkOf } from "../setup/build.ts";
@@ -16,9 +17,9 @@ import { SetupError } from "../setup/setup-error.ts";
 
 /**
  * Peak resident memory, fitted to runs of up to 20,000 nodes, 4 million messages and 5 million deliveries, without tables.
- * An update is a delivery to an evaluated subscriber.
+ * An update is a delivery to an evaluated subscriber. A radio link takes most while its table is built.
  */
-const PEAK_BYTES = { process: 400e6, node: 30e3, message: 130, delivery: 60, update: 60 };
+const PEAK_BYTES = { process: 400e6, node: 30e3, link: 20, message: 130, delivery: 60, update: 60 };
 /** The columns of `RunRecord` that every message fills, whether or not it arrives. */
 const LEAST_MESSAGE_BYTES = 96;
 /** A run gets a warning from this much memory on, or from this share of the machine's. Our choices. */
@@ -31,6 +32,8 @@ const LITTLE_BYTES = 2 * PEAK_BYTES.process;
 export interface MemoryNeed {
   readonly protocol: string;
   readonly nodes: number;
+  /** The radio links, counted in each direction. */
+  readonly links: number;
   /** Messages that are due at fixed intervals (samples without a filter, generated traffic, heartbeats), if all nodes last. */
   readonly messages: number;
   /** The peak if all of them arrive. */
@@ -52,8 +55,9 @@ function estimateProtocol(
 ): MemoryNeed {
   const receivers = countReceivers(members, audience.rules.nearby, world.nodes);
   const nodes = world.nodes.length;
-  const idleBytes = PEAK_BYTES.process + nodes * PEAK_BYTES.node;
-  const need = { protocol: name, nodes, messages: 0, bytes: idleBytes, mostBytes: idleBytes, leastBytes: 0 };
+  const links = world.medium.kind === "links" ? 0 : world.medium.rows.power.length;
+  const idleBytes = PEAK_BYTES.process + nodes * PEAK_BYTES.node + links * PEAK_BYTES.link;
+  const need = { protocol: name, nodes, links, messages: 0, bytes: idleBytes, mostBytes: idleBytes, leastBytes: 0 };
   world.nodes.forEach(({ sensor, bootUs }, node) => {
     if (sensor === undefined) return;
     const updates = sensor.traffic === undefined ? subscribedSlots(audience.evaluated, node).length : 0;
@@ -102,22 +106,26 @@ export function memoryWarnings(needs: readonly MemoryNeed[], machineBytes: numbe
   const mostDue = largest("bytes");
   const isMuch =
     mostDue.bytes > LITTLE_BYTES && workers * mostDue.bytes > Math.min(workers * MUCH_BYTES, MUCH_SHARE * machineBytes);
-  const { protocol, nodes, messages, bytes, mostBytes } = isMuch ? mostDue : largest("mostBytes");
+  const { protocol, nodes, links, messages, bytes, mostBytes } = isMuch ? mostDue : largest("mostBytes");
   const mayNotFit = mostBytes > LITTLE_BYTES && workers * mostBytes > machineBytes;
   if (!isMuch && !mayNotFit) return [];
   const amount = (amountBytes: number) =>
     gigabytes(amountBytes) + (workers > 1 ? ` (${gigabytes(workers * amountBytes)} with ${workers} workers)` : "");
+  const isDense = links * PEAK_BYTES.link > bytes / 2;
+  const cost = isDense ? `${millions(links)} links` : `${millions(messages)} messages, if all nodes last`;
   const parts = [
-    isMuch &&
-      `about ${amount(bytes)} for its ${formatCountOf(nodes, "node")} and ${millions(messages)} messages, if all nodes last`,
+    isMuch && `about ${amount(bytes)} for its ${formatCountOf(nodes, "node")} and ${cost}`,
     mayNotFit && mostBytes > bytes && `up to ${amount(mostBytes)} if every sample is sent`,
   ].filter(Boolean);
   const fitting = Math.floor(machineBytes / (isMuch ? bytes : mostBytes));
-  const remedy = fitting >= 1 && fitting < workers ? `use --workers ${fitting}, or ${REMEDY}` : REMEDY;
+  const saving = isDense ? FEWER_LINKS : REMEDY;
+  const remedy = fitting >= 1 && fitting < workers ? `use --workers ${fitting}, or ${saving}` : saving;
   const risk = workers * bytes > machineBytes ? ", so it will probably run out of memory" : "";
   const text = `a run needs ${parts.join(", and ")}. This machine has ${gigabytes(machineBytes)} of memory${risk}. To need less, ${remedy}.`;
   const values = { messages, memoryBytes: bytes, mostMemoryBytes: mostBytes, machineBytes, workers };
-  return aboutProtocol(protocol, [diagnose("heavy-workload", text, { path: "duration", values })]);
+  return aboutProtocol(protocol, [
+    diagnose("heavy-workload", text, { path: isDense ? "nodes.placement" : "duration", values }),
+  ]);
 }
 
 const twoDigits = (value: number) => Number(value.toPrecision(2)).toLocaleString("en-US");

@@ -2,12 +2,14 @@
  * Gives one missing delivery the first cause that applies: the state of its path when it was sent, a fault with which the pair's silence
  * began, or the unrepaired losses on that path while it was under way. A symptom of retries is traced to their link.
  * A sender's counted drop precedes a fault that ends, since a longer queue may have bridged it.
- * The path is the fixed route or, for floods and RPL, the shortest open one. The network's totals are no evidence.
+ * The path is the fixed route or, for floods and RPL, the shortest open one. The network's totals are no evidence, except
+ * that an overloaded channel explains what the path does not.
  */
 import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts";
 import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { World } from "../../../sim/world.ts";
+import { CONGESTION_LOAD, computeChannelLoad } from "../metrics/channel-load.ts";
 import type { LossKind, LossRecord } from "../metrics/loss-record.ts";
 import type { RunRecord } from "../metrics/run-record.ts";
 import type { SettledFlow } from "../metrics/settling.ts";
@@ -56,6 +58,7 @@ export type MissCause =
   | "not-booted"
   | "not-added"
   | "backlog"
+  | "congestion"
   | "jammed"
   | "partition"
   | "overflow"
@@ -108,6 +111,7 @@ export class MissJudge {
   readonly #hopsMax: number;
   readonly #cuts: readonly { readonly fault: FrameLossFault; readonly roles: Uint8Array }[];
   #links: Reachability | undefined;
+  #load: number | undefined;
 
   constructor(run: RecordedRun, settlingUs: number, flows: readonly SettledFlow[]) {
     const { spec, medium } = run.world;
@@ -130,6 +134,14 @@ export class MissJudge {
 
   /** Finds the cause of one missing delivery. */
   judge(miss: Miss): Judgement {
+    const found = this.#judgePath(miss);
+    if (found.cause !== "unknown") return found;
+    const { world, record } = this.#run;
+    this.#load ??= computeChannelLoad(world.spec, record.traffic)?.max ?? 0;
+    return this.#load > CONGESTION_LOAD ? { cause: "congestion" } : found;
+  }
+
+  #judgePath(miss: Miss): Judgement {
     const { world, losses } = this.#run;
     const { origin, at, atUs } = miss;
     // The graph has the links of time 0.

@@ -80,6 +80,7 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
     namedBy: ["relay-down", "no-subscriber", "guest-crashed"],
   },
   backlog: { clause: () => "of a backlog: older messages were still arriving when they were due" },
+  congestion: { clause: () => "the channel was overloaded", namedBy: ["congestion"] },
   "duty-cycle": {
     clause: (nodes) => `${nodes} reached the duty-cycle limit (radio.region)`,
     path: "radio.region",

@@ -3,8 +3,12 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { POWER_STATE, type PowerState } from "../../../sim/energy/ledger.ts";
 import type { SlotActivity } from "../../../sim/net/link-layer.ts";
 import type { World } from "../../../sim/world.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Recorder } from "../recorder.ts";
 import { NumberColumn } from "./number-column.ts";
+
+/** Below this use of the busiest cell, a backlog is due to retries and not to the schedule. Our choice. */
+export const BUSY_CELL_SHARE = 0.5;
 
 type RadioTotals = ReturnType<typeof snapshotRadios>;
 export type RadioActivity = ReturnType<typeof measureRadios>;
@@ -43,7 +47,7 @@ export function measureRadios(world: World, { warmup }: RadioRecord) {
   });
   return {
     dutyCycle: dutyCycles.quantiles(),
-    tsch: slots && { ...summariseScans(world, slots), busiestCell: findBusiestCell(world, slots, warmup) },
+    tsch: slots && { ...summariseScans(world, slots), busiestCell: findBusiestCell(world.spec, slots, warmup) },
   };
 }
 
@@ -64,7 +68,8 @@ function summariseScans({ spec, linkLayer }: World, slots: SlotActivity) {
   };
 }
 
-function findBusiestCell({ spec }: World, { cells }: SlotActivity, warmup: RadioTotals | undefined) {
+/** Finds the TSCH cell of which the largest share of slots was used after the warm-up. */
+export function findBusiestCell(spec: WorldSpec, { cells }: SlotActivity, warmup: RadioTotals | undefined) {
   const measuredUs = spec.durationUs - (spec.warmupUs ?? 0);
   const candidates = cells.map(({ setting, periodUs, usedSlots }, cell) => {
     const used = usedSlots.map((slots, node) => slots - (warmup?.usedSlots[cell][node] ?? 0));

@@ -6,6 +6,7 @@ import { AlignmentRecord } from "../metrics/alignment-record.ts";
 import type { RecoveryMeter } from "../metrics/fault-recovery.ts";
 import { GuardRecord } from "../metrics/guard-share.ts";
 import { LossRecord } from "../metrics/loss-record.ts";
+import { watchOverload } from "../metrics/overload-watch.ts";
 import { PayloadRecord } from "../metrics/payload-record.ts";
 import { CoherenceRecord } from "../metrics/phase-coherence.ts";
 import { RadioRecord } from "../metrics/radio-activity.ts";
@@ -51,6 +52,7 @@ export type Recorders = {
   readonly texts: TextRecord | undefined;
   /** The observer that a user of the library attached. */
   readonly observation: Observation | undefined;
+  readonly overload: Recorder | undefined;
 };
 
 /** The parts of a run that decide which recorders it has. */
@@ -89,9 +91,10 @@ export function createRecorders(plan: RunPlan, options: ProtocolRunOptions): Rec
   const coherence = new CoherenceRecord(nodes.length, (atUs) => guard.isSplit(atUs));
   const alignment = new AlignmentRecord(nodes.length, record.gateways);
   const names = nodes.map(({ name }) => name);
+  const radios = new RadioRecord();
   return {
     record,
-    radios: new RadioRecord(),
+    radios,
     losses: new LossRecord(nodes.length, warmupUs),
     estimates: new EstimateRecord(names, audience.evaluated),
     service: new ServiceRecord(builtWorld, builtProtocol),
@@ -110,5 +113,6 @@ export function createRecorders(plan: RunPlan, options: ProtocolRunOptions): Rec
     trickle: plan.lifePlan === undefined ? observeTrickle(spec, options.onSearchFigures !== undefined) : undefined,
     texts: observeTexts(spec, builtProtocol),
     observation,
+    overload: options.onLoad && watchOverload(record, radios, options.onLoad),
   } satisfies Record<string, Recorder | undefined>;
 }

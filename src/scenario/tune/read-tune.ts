@@ -36,6 +36,9 @@ export interface TuneContext {
   loadWith(values: Parameters, location: ProblemLocation): LoadResult;
 }
 
+/** A search with the default budget could not try more. */
+const LADDER_VALUES_MAX = 1000;
+
 /** Reads `auto` or a mapping, and validates each value. As in `sweep`, `--set` with one value fixes a setting. */
 export function readTune(section: unknown, context: TuneContext): TuneDefinition | readonly ScenarioProblem[] {
   const { fixed, locate, loadWith, scenario } = context;
@@ -59,6 +62,11 @@ export function readTune(section: unknown, context: TuneContext): TuneDefinition
     const values = pathError ?? readSweptValues(input);
     if ("expected" in values) {
       fail(pathError === undefined ? "value" : "key", values);
+      continue;
+    }
+    if (values.length > LADDER_VALUES_MAX) {
+      const hint = "use a larger step";
+      fail("value", { found: `${values.length} values`, expected: `at most ${LADDER_VALUES_MAX}`, hint });
       continue;
     }
     const location = locate(["tune", path], "value");

@@ -6,12 +6,12 @@ import { settingsAt } from "../../../study/search/pattern-search.ts";
 import { planConfirmation, type RunLength } from "../../../study/search/run-lengths.ts";
 import { seedsPerPart } from "../../../study/search/score.ts";
 import {
-  type ExpectedTime,
   followedUs,
   Prober,
   type RunCost,
   STATED_FROM_S,
   type StageTimes,
+  type TimeEstimate,
   type TimingOptions,
   toExpectedTime,
   totalOf,
@@ -32,12 +32,12 @@ type SiteCost = (nodes: number, durationUs: number) => number;
 
 const durationUs = ({ warmupUs, measuredUs }: RunLength): number => warmupUs + measuredUs;
 
-/** Returns `undefined` for a study that ends within a few minutes. */
+/** Estimates the time of a tuned sweep. */
 export async function estimateSearchTime(
   plan: StudyPlan,
   sites: readonly Site[],
   options: TimingOptions,
-): Promise<ExpectedTime | undefined> {
+): Promise<TimeEstimate> {
   const fresh = countFreshSeeds(plan, sites);
   const jobCount = sumOf(sites.map(({ jobs }) => jobs.length));
   const prober = new Prober(plan, options);

@@ -37,6 +37,7 @@ export function adviceHints(advice: AdviceResult): readonly string[] {
     ...(namesNoAlarm(question) ? [NO_ALARM_NOTE] : []),
     ...(question.traffic ?? []),
     ...describeSilentNodes(namedSeries).map((note) => `${note}.`),
+    ...coverageNotes(advice),
     ...validationNotes(advice),
     ...sensitivityNotes(advice, false),
     ...boardCaveats([world]).slice(0, 1),
@@ -47,7 +48,6 @@ export function adviceHints(advice: AdviceResult): readonly string[] {
     ...relayNotes(question),
     ...reachNotes(advice),
     ...filteringNotes(advice),
-    ...coverageNotes(advice),
     ...sensitivityNotes(advice, true),
   ];
 }

@@ -10,17 +10,27 @@ import { VERSION } from "../../run/version.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
 import { has, read, root } from "../project.ts";
+import type { Case, Trial } from "../validation/claims/claim.ts";
 import type { Derivation, Provenance, Recording, StudyDefinition } from "./definition.ts";
 import { findRecording } from "./recordings.ts";
 import { parseContent } from "./scenario-content.ts";
 import { STUDIES, type StudyName } from "./studies.ts";
 
+export interface TrialResult extends Pick<Trial, "what" | "unit" | "claimed"> {
+  /** Absent if nothing is claimed of this quantity. */
+  readonly verdict?: string;
+  readonly cases: readonly (Pick<Case, "when" | "isBeside"> & { readonly value: number })[];
+}
+
 export interface ClaimResult {
   readonly number: number;
   readonly says: string;
+  /** What later versions of its document say instead. */
+  readonly later?: string | undefined;
+  readonly standIn?: string | undefined;
   readonly verdict: string;
-  /** The value found, by trial and case. */
-  readonly found: readonly (readonly { readonly when: string; readonly value: number }[])[];
+  readonly whyUntested?: string | undefined;
+  readonly trials: readonly TrialResult[];
 }
 
 export interface StudyFacts {

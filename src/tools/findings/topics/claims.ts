@@ -1,6 +1,8 @@
 /** docs/findings/claims.md */
 import { count, formatShare, formatTwoDigits } from "../../../../models/base/number-format.ts";
 import { meanOf } from "../../../../models/base/sums.ts";
+import { systemChapters } from "../../validation/claims/systems.ts";
+import { claimTable, verdictText } from "../claim-table.ts";
 import { TIE_FACTOR } from "../contest.ts";
 import { table, whole } from "../format.ts";
 import type { Results } from "../summary.ts";
@@ -14,7 +16,7 @@ const DEMO_PERCENT = 33;
 const claimOf = ({ claims }: Results, number: number) => claims.find((claim) => claim.number === number)!;
 /** The values found for a claim, by trial and case. */
 const valuesIn = (results: Results, number: number): Values =>
-  claimOf(results, number).found.map((cases) => cases.map(({ value }) => value));
+  claimOf(results, number).trials.map(({ cases }) => cases.map(({ value }) => value));
 
 /** The shares of E5's and MPNet's messages that MiniLM understands, by the kind of anchors. */
 function describeUnderstood({ "word-anchors": words, "vector-anchors": vectors }: Results) {
@@ -27,7 +29,7 @@ function describeUnderstood({ "word-anchors": words, "vector-anchors": vectors }
   };
 }
 
-/** What we found for each quoted claim, from its values by trial and case. */
+/** What we found for each headline claim, from its values by trial and case. */
 const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) => string } = {
   1: ([[most]]) =>
     `Three of its six texts are events, which leaves at most ${whole(most)} %. With MiniLM, it saves ${DEMO_PERCENT} %.†`,
@@ -61,7 +63,11 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
     `After their gateway has failed, ten nodes still get ${whole(mesh)} % of each other's messages by a flood, and ${whole(broker)} % through its broker, if there is no second one. If it was the only link between two halves of a chain, the flood delivers ${whole(chain)} %.`,
 };
 
-const verdictText = (verdict: string): string => (verdict === "holds if" ? "holds conditionally" : verdict);
+/** The published features that no command demonstrates, by subject. */
+const LEFT_OUT = systemChapters.flatMap(({ title, systems }) => {
+  const names = systems.flatMap(({ name, command }) => (command === undefined ? name : []));
+  return names.length === 0 ? [] : `- **${title}:** ${names.join(" · ")}`;
+});
 
 function write(results: Results): TopicContent {
   const { claims, "word-anchors": words, "vector-anchors": vectors } = results;
@@ -69,7 +75,9 @@ function write(results: Results): TopicContent {
   const valuesOf = (number: number) => valuesIn(results, number);
   const endIn = (verdict: string, ...numbers: number[]) =>
     numbers.every((claimNumber) => claimOf(results, claimNumber).verdict === verdict);
-  const rows = claims.map(({ number, says, verdict }) => [
+  const headlines = claims.filter(({ number }) => number in EVIDENCE);
+  const others = claims.filter((claim) => !headlines.includes(claim));
+  const rows = headlines.map(({ number, says, verdict }) => [
     says,
     verdictText(verdict),
     EVIDENCE[number](valuesOf(number), results),
@@ -83,13 +91,31 @@ function write(results: Results): TopicContent {
 A filter extends battery life only if the radio sleeps, and it can then gain more than was claimed. Random words align real models, whereas the published random vectors do not.`,
     evidence: `## The evidence
 
-These are headline claims of the [projects behind the stack](../resonance.md). MiniLM is Resonance's published sentence model, and a *deadband* sends a number only if it has changed enough. A claim is *contradicted by arithmetic* if the published data and formulas alone rule it out. [Our commands](#where-the-figures-come-from) reproduce all our figures but the two marked †.
+We judge ${claims.length} claims of the [projects behind the stack](../resonance.md). These are the ${headlines.length} headline claims, and [the others](#the-other-claims) follow. MiniLM is Resonance's published sentence model, and a *deadband* sends a number only if it has changed enough. A claim is *contradicted by arithmetic* if the published data and formulas alone rule it out. [Our commands](#where-the-figures-come-from) reproduce all our figures but the two marked †.
 
 ${table(["Claim", "Result", "We find"], rows)}
 
+## The other claims
+
+Each claim has the figure that its authors print. Where we had to interpret their words, "read as" gives the limit that we chose. A claim *holds conditionally* if it is met under only some of the conditions that its document leaves open, and *for a stand-in* if we could test only something in place of its subject.
+
+${claimTable(others)}
+
+- ° Later versions of the document drop or weaken this claim.
+- ‡ We timed our TypeScript code, and the authors their Rust, so these figures depend on the machine and its load. Such a timing can meet a claim, but cannot contradict it. The result for REST rests on the simulated figure, which counts only the transfer.
+
+## What we leave out
+
+We do not model these published features:
+
+${LEFT_OUT.join("\n")}
+
+The handshake offers neither LZ4 nor AES-GCM. We also do not judge the experiments on distributed training that Resonance's repository reports as its "M3 series".
+From the V-Frames' road map, [\`latent-stream\`](../reference/settings.md#latent-stream) does simulate the multiplexing of streams, Reed–Solomon parity and QUIC.
+
 ## Where the figures come from
 
-- \`npm run claims\` tests these claims and the others, and gives their sources and intervals. It takes several minutes, and downloads MiniLM once.
+- \`npm run claims\` tests all these claims, and gives their sources and intervals. Its page also has the command for each published feature, or the reason why there is none. It takes several minutes, and downloads MiniLM once.
 - \`npm run findings -- vector-anchors word-anchors\` measures E5 and MPNet, on the [native back end](../guides/text-encoders.md#the-native-back-end).
 - † We ran the published \`quick_demo.py\` at commit \`08bc97c\`. It counts ${DEMO_PERCENT} %, and then prints 67 % as fixed text.
 - † In PyTorch, we fitted a ridge regression from gpt2's states after layer 6 to its token embeddings, on 5,120 tokens. We tested it on 1,024 tokens of other sentences, from the STS Benchmark; guessing gives 5 %. Results for large models are not known.`,

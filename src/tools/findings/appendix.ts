@@ -7,6 +7,7 @@ import { CURVE_SITES, type CurveSite, LOAD_LABELS, LOAD_STUDIES, PRICES_UC, USUA
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { CHOOSING_SEEDS, SEARCH_STUDIES } from "./definitions/searches.ts";
 import { SITE_LABELS, SITES, type SiteName, VARIANT_LABELS, VARIANTS, type VariantName } from "./definitions/sites.ts";
+import { DRIFT_NAMES, renderDriftData } from "./drift-text.ts";
 import { code, listAll, ratio, table, whole } from "./format.ts";
 import { renderLaterCorrections } from "./later-corrections.ts";
 import { leadTable, searchTable } from "./paper-tables.ts";
@@ -131,6 +132,7 @@ export function renderAppendix(results: Results, stale: readonly Stale[]): strin
     ...CURVE_SITES.map((site) => renderLatencyCurves(results, site)),
     renderAssumptionData(results),
     renderSampling(results),
+    renderDriftData(results, commands(...DRIFT_NAMES)),
     renderSite(results, "published", "The published benchmark"),
     ...SITES.map((site) => renderSite(results, site, SITE_LABELS[site])),
     ...VARIANTS.map((site) => renderSite(results, site, VARIANT_LABELS[site])),

@@ -5,6 +5,7 @@ import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
 import { renderAssumptions } from "./assumption-text.ts";
 import { renderBudget } from "./budget-text.ts";
 import { CHEAP_UC, COSTLY_UC } from "./definitions/curves.ts";
+import { renderDrift } from "./drift-text.ts";
 import { ratio, times, whole, years } from "./format.ts";
 import { describeVersions } from "./later-corrections.ts";
 import { benchmarkTable, lifetimeTable, partsTable } from "./paper-tables.ts";
@@ -17,7 +18,7 @@ import { TOPICS, topicOf } from "./topics/index.ts";
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
-**Where nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly.** Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly.
+**Where nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly.** Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly. On [signals that drift](#drifting-signals-and-real-logs), both miss alarms unless nodes send each crossing of the limit.
 
 With a *deadband*, a node sends a reading only if it has changed enough. The *full stack* has [all five parts of Resonance](resonance.md), and *the flood* has only its gossip, its phase locking and a deadband.
 All results are for nRF52840 nodes with IEEE 802.15.4 on CR2032 cells, and *lifetime* is the time until the first cell is empty.`;
@@ -107,7 +108,7 @@ const LIMITS = `## Limits
 - TSCH's receive window is 1 ms, the shortest that we know from Contiki-NG's own configurations. Our model has no jitter of time stamps to limit it. In a trial on four seeds, 600 µs gave MQTT-SN 12 to 21 % more lifetime at the sites with fixed relays, and a lead with two brokers.
 - All nodes of a protocol check the channel at the same interval, and all relays run on batteries. A relay on mains power could listen all the time.
 - RPL and TSCH send far fewer control frames than at Contiki-NG's defaults, and TSCH starts synchronised. Among moving nodes, our RPL [delivers more](models/validation.md#rpl-and-tsch) than Contiki-NG's.
-- Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves and in \`npm start\`, and links and signals are synthetic.
+- Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves and in \`npm start\`, and links are synthetic. So are the signals, except for two logs, and those of the sites only jump.
 - The intervals cover neither better settings nor the [models' limits](models/limits.md).`;
 
 const RELATED = `**Further findings:** ${TOPICS.map(({ name, title }) => `[${title}](findings/${name}.md)`).join(" · ")}`;
@@ -131,6 +132,7 @@ export function renderPaper(results: Results, stale: readonly Stale[]): string {
     renderLatency(results),
     renderBudget(results),
     renderFilter(results),
+    renderDrift(results),
     renderBenchmark(results),
     renderParts(results),
     renderAssumptions(results),

@@ -3,6 +3,7 @@
 import type { Studies } from "./definition.ts";
 import { ASSUMPTION_STUDIES } from "./definitions/assumptions.ts";
 import { CURVE_STUDIES } from "./definitions/curves.ts";
+import { DRIFT_STUDIES } from "./definitions/drift.ts";
 import { ENCODER_STUDIES } from "./definitions/encoders.ts";
 import { MEANING_STUDIES } from "./definitions/meaning.ts";
 import { PART_STUDIES } from "./definitions/parts.ts";
@@ -15,6 +16,7 @@ export const STUDIES = {
   ...SITE_STUDIES,
   ...SEARCH_STUDIES,
   ...CURVE_STUDIES,
+  ...DRIFT_STUDIES,
   ...ASSUMPTION_STUDIES,
   ...PREDICTION_STUDIES,
   ...PART_STUDIES,

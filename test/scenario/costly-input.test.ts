@@ -38,6 +38,20 @@ describe("a hysteresis", () => {
     ]);
   });
 
+  it("must do so at a single limit too, where the readings decide it", () => {
+    const buildWith = (hysteresis: number) => () =>
+      build(
+        scenarioOf(SITE, [
+          "duration=6 h",
+          "sensor={ kind: episodes, every: 10 s, baseline: 50 Hz, noise: 1 Hz, episode: { every: 30 min, lasts: 1 min, magnitude: [15 Hz, 30 Hz], direction: up } }",
+          `audience.alarm={ above: 60 Hz, hysteresis: ${hysteresis} Hz }`,
+        ]),
+        () => "",
+      );
+    expect(buildWith(5)).not.toThrow();
+    expect(buildWith(20)).toThrow(expect.objectContaining({ path: ["audience", "alarm", "hysteresis"] }));
+  });
+
   it("must do so for single nodes too", () => {
     const text = `${SITE}audience: { perNode: [{ node: node-1, ${alarm(15)} }] }`;
     expect(pathsRefusedIn(text)).toEqual(["audience.perNode[0].alarm.hysteresis"]);
@@ -55,6 +69,7 @@ describe("a variant", () => {
 
   it("has no control character in its name", () => {
     expect(['"a b": {}', '"a\\tb": {}'].map((variant) => problemsOf(variant).length)).toEqual([0, 1]);
+    expect(problemsOf('"a\\eb": {}').map(formatProblem).join()).not.toMatch(/\p{Cc}/u);
   });
 
   it("with a huge path gets a short message", () => {

@@ -7,7 +7,8 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { hasWindows } from "../../../models/sensor/alarm-windows.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
-import { EstimateAlarms } from "./alarm-intervals.ts";
+import { SetupError } from "../setup/setup-error.ts";
+import { type AlarmRule, EstimateAlarms } from "./alarm-intervals.ts";
 import { detectEvents } from "./detection.ts";
 import { type EvaluatedSubscribers, selectSubscribers } from "./evaluated-subscribers.ts";
 import { describePerNodeLimits, type EvaluationRules, hasLimit, rulesFor } from "./evaluation-rules.ts";
@@ -148,7 +149,24 @@ const SAMPLES_MAX = 200_000;
 /** Our choice: comparisons exclude a protocol that misses 2 % more than others. */
 const UNDETECTABLE_SHARE_LIMIT = 0.02;
 
-/** Warns if even an ideal subscriber would miss over 2 % of the labelled events, because their readings never reach the alarm. */
+/** A hysteresis is refused if it alone hides this share of the events, since few alarms then end. Our choice. */
+const HIDDEN_SHARE_MAX = 0.5;
+/** A few events can follow each other too closely by chance. */
+const HIDDEN_EVENTS_MIN = 3;
+
+/** The labelled events that an ideal subscriber detects. It holds the last reading through a data gap. */
+function countDetectable(truth: GroundTruth, alarm: AlarmRule, grace: number): number {
+  const alarms = new EstimateAlarms(alarm);
+  truth.eachStep((atUs, value) => Number.isNaN(value) || alarms.step(atUs, value));
+  let detectable = 0;
+  detectEvents(truth.windows()!, alarms.updates, { grace }, () => detectable++);
+  return detectable;
+}
+
+/**
+ * Warns if even an ideal subscriber would miss over 2 % of the labelled events, because their readings never reach the alarm.
+ * @throws SetupError if it would miss most because of the hysteresis
+ */
 export function undetectableEventWarnings(
   rules: EvaluationRules,
   { nodes, durationUs, samplePeriodUs }: SampledWorld,
@@ -158,6 +176,7 @@ export function undetectableEventWarnings(
   let isOneSided = false;
   let events = 0;
   let detectable = 0;
+  let hidden = 0;
   let budget = SAMPLES_MAX;
   for (const [index, node] of nodes.entries()) {
     const { alarm, grace } = rulesFor(rules, index);
@@ -166,13 +185,19 @@ export function undetectableEventWarnings(
     budget -= truth.samples;
     if (budget < 0) break;
     isOneSided ||= (alarm.above === undefined) !== (alarm.below === undefined);
-    const alarms = new EstimateAlarms(alarm);
-    // The ideal subscriber holds the last reading through a data gap.
-    truth.eachStep((atUs, value) => Number.isNaN(value) || alarms.step(atUs, value));
-    const windows = truth.windows()!;
-    events += windows.startUs.length;
-    detectEvents(windows, alarms.updates, { grace }, () => detectable++);
+    const own = countDetectable(truth, alarm, grace);
+    const ownEvents = truth.windows()!.startUs.length;
+    events += ownEvents;
+    detectable += own;
+    if (alarm.hysteresis && own < ownEvents) hidden += countDetectable(truth, { ...alarm, hysteresis: 0 }, grace) - own;
   }
+  if (hidden > Math.max(HIDDEN_EVENTS_MIN, HIDDEN_SHARE_MAX * events))
+    throw new SetupError(
+      ["audience", "alarm", "hysteresis"],
+      `a hysteresis that hides ${formatShare(hidden / events)} of the events, because the alarm before them does not end`,
+      "one that normal readings clear",
+      "keep it below the distance from the normal readings to the limit",
+    );
   const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
   const setting = isOneSided && sensors.find(({ directionSetting }) => directionSetting)?.directionSetting;

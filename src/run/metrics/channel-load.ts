@@ -53,12 +53,16 @@ export function loadWarnings(
   cause?: { readonly path: string; readonly fact: string },
 ): Diagnostic[] {
   if (load === undefined || load.max <= CONGESTION_LOAD) return [];
-  // With generated traffic, the load is the subject of the study.
-  if (spec.nodes.some(({ sensor }) => sensor?.traffic !== undefined)) return [];
+  if (hasGeneratedTraffic(spec)) return [];
   const { name } = spec.nodes[load.busiest];
   const percent = Math.floor(load.max * 100);
   const text = `it needs ${percent} % of the channel around ${name}: above 50 % this compares congestion, not protocols.${cause ? ` ${cause.fact}.` : ""}`;
   return [diagnose("congestion", text, { path: cause?.path ?? null, values: { load: load.max, node: name } })];
+}
+
+/** With generated traffic, the load is the subject of the study. */
+export function hasGeneratedTraffic({ nodes }: WorldSpec): boolean {
+  return nodes.some(({ sensor }) => sensor?.traffic !== undefined);
 }
 
 function droppedUs(traffic: TrafficCounters, node: number): number {

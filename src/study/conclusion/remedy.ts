@@ -2,6 +2,7 @@
 
 import { DOWNTIME } from "../../run/metrics/registry.ts";
 import { variedPaths } from "../../scenario/sweep/axis.ts";
+import { TUNE_COUNTS } from "../../scenario/sweep/describe-sweep.ts";
 import { completedRuns, hasFind, type Study } from "../study.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
 import { type DecisionEntry, findUnsettled, needsLongerRuns, writtenLimits } from "./decision.ts";
@@ -24,7 +25,9 @@ export function findRemedy(groups: readonly GroupDecision[], { study, rule }: De
   const open = groups.filter(({ contender }) => contender !== undefined);
   if (open.length === 0) return undefined;
   if (open.some(({ isByBudget }) => isByBudget))
-    return study.search && { kind: "largerBudget", runs: 2 * study.search.budget };
+    return (
+      study.search && { kind: "largerBudget", runs: Math.max(2 * study.search.budget, TUNE_COUNTS.budget.default) }
+    );
   if (study.search && open.every(({ isByDoubt, contender }) => isByDoubt && !contender!.isLaterQualityUnknown))
     return { kind: "moreSearchSeeds", seeds: 2 * study.search.choosingSeeds };
   const late = open.flatMap(({ entries }) => entries.flatMap((entry) => findUnsettled(entry, rule) ?? []));

@@ -92,7 +92,7 @@ export const FORMS = {
   // What would settle it.
   moreSeeds: (s: Of<"value">) => `Try --seeds ${s.value}.`,
   moreSearchSeeds: (s: Of<"value">) => `Write tune.seeds: ${s.value}.`,
-  largerBudget: (s: Of<"value">) => `To continue it, write tune.budget: ${s.value}.`,
+  largerBudget: (s: Of<"value">) => `To continue it, add --set tune.budget=${s.value}.`,
   severalSeeds: () => "One seed proves nothing: try sweep --seeds 5.",
   longerWarmUp: (s: Of<"value" | "other">) =>
     `Write warmup: ${s.value} and duration: ${s.other}, and move the timed events with the warm-up.`,

@@ -45,7 +45,9 @@ function stackNotes(searches: readonly ProtocolSearch[], names: ArmNames): reado
   );
   const clauses = Array.from(byStack, ([stack, own]) => {
     const protocols = new Set(own.map(({ protocol }) => names.protocol(protocol)));
-    return `${stack} has the listening modes of ${joinList([...protocols])}`;
+    const usesRpl = own.some(({ settings }) => Object.keys(settings).some((path) => path.startsWith("rpl.")));
+    const routing = stack === "OpenThread" && usesRpl ? ", but no RPL" : "";
+    return `${stack} has the listening modes of ${joinList([...protocols])}${routing}`;
   });
   return clauses.length === 0 ? [] : [`Of real stacks, ${clauses.join("; ")}.`];
 }

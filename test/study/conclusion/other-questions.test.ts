@@ -62,6 +62,15 @@ it("prefers the lowest draw among lifetimes at the shelf life", () => {
   expect(searchGain(asked)).toBeGreaterThan(0.1);
 });
 
+it("gives a search no jump in gain at the shelf life", () => {
+  const lasting = (days) => () => ({
+    lifeDays: { firstDead: Math.min(days, 3650), median: Math.min(days, 3650), atShelfLife: days > 3650 },
+    ...{ energyJ: 1, meanCurrentA: 1e-2 / days },
+  });
+  const gainAt = (days) => searchGain(study({ by: "lifetime" }, lasting(1000), lasting(days)));
+  expect(gainAt(3660) - gainAt(3640)).toBeCloseTo(Math.log(3660 / 3640), 3);
+});
+
 it("lets missed alarms bar a protocol only where it has a rival, and otherwise warns", () => {
   const missing = () => ({
     events: 100,

@@ -106,7 +106,7 @@ describe("a protocol that reads its charge, on full batteries", () => {
 
 describe("a search that its budget cut short", () => {
   const searchOf = (cutShort) => ({
-    budget: 300,
+    budget: 1000,
     searches: ["a", "b"].map((protocol) => ({
       ...{ protocol, factors: {}, settings: { qos: 1 } },
       isBudgetSpent: protocol === cutShort,
@@ -116,7 +116,12 @@ describe("a search that its budget cut short", () => {
   it("leaves the outcome undecided if its protocol would lose, and needs a larger budget", () => {
     const decision = conclude([A, B], 4, { search: searchOf("b") });
     expect(standingOf(decision.groups[0])).toEqual(["cutShort", "ab"]);
-    expect(findRemedy(decision.groups, decision)).toEqual({ kind: "largerBudget", runs: 600 });
+    expect(findRemedy(decision.groups, decision)).toEqual({ kind: "largerBudget", runs: 2000 });
+  });
+
+  it("leaves it undecided too if no protocol meets the limits", () => {
+    const [group] = conclude([arm("a", 100, 20), arm("b", 200, 20)], 4, { search: searchOf("b") }).groups;
+    expect(standingOf(group)[0]).toBe("cutShort");
   });
 
   it("does not matter for the winner, whose lead could only grow", () => {

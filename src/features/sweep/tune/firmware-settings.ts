@@ -20,7 +20,12 @@ export function findGivenSettings(scenario: Scenario, protocol: string): Paramet
     const value = valueAt(readable, path.split("."));
     return value === undefined ? [] : [[path, toSweptValue(value)]];
   });
-  return { ...(filter && { [filter.path]: filter.value }), ...Object.fromEntries(given) };
+  // A threshold that was written in the sensor's unit resolves to a distance, which depends on the encoder.
+  const written = filter && valueAt(scenario.written, ["protocols", protocol, ...filter.path.split(".")]);
+  return {
+    ...(filter && { [filter.path]: typeof written === "string" ? written : filter.value }),
+    ...Object.fromEntries(given),
+  };
 }
 
 /**

@@ -1,4 +1,4 @@
-// A flood towards a nearby gateway may let all nodes sleep.
+// A flood towards a gateway may let all nodes sleep.
 import { describe, expect, it } from "vitest";
 import { parametersOf, runAt, settingsAt, spaceOf } from "./support.ts";
 
@@ -9,7 +9,7 @@ describe("sleeping nodes", () => {
     ["radio.txPower=8 dBm", true],
     ["protocols.p.phase=off", true],
     ["audience.who=all", false],
-    ["nodes.count=30", false],
+    ["nodes.count=30", true],
     ["radio.listening=lpl", false],
     ["radio.listening.interval=500 ms", false],
     ["protocols.p.radio.listening.phase=steered", false],

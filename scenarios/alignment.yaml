@@ -18,8 +18,8 @@ audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 show: [warm-up bytes]
 protocols:
   mqtt-deadband: { delta: 6 Hz } # plain numbers need no encoder
-  resonance: { threshold: 0.1, route: tree, vector: trit5 } # a shared encoder; its vectors are trits
-  resonance-i8: { kind: resonance, threshold: 0.1, route: tree, vector: i8 } # the same in 8 bits, which a rotated vector needs
-  resonance-unaligned: { kind: resonance, threshold: 0.1, route: tree, vector: i8, alignment: { with: nobody } } # the control
-  resonance-aligned: { threshold: 0.1, alignment: { anchors: 192 } }
-  encoders-replaced: { kind: resonance-aligned, threshold: 0.1, alignment: { anchors: 192, replaced: 2.5 h } }
+  resonance: { threshold: 6 Hz, route: tree, vector: trit5 } # a shared encoder; its vectors are trits
+  resonance-i8: { kind: resonance, threshold: 6 Hz, route: tree, vector: i8 } # the same in 8 bits, which a rotated vector needs
+  resonance-unaligned: { kind: resonance, threshold: 6 Hz, route: tree, vector: i8, alignment: { with: nobody } } # the control
+  resonance-aligned: { threshold: 6 Hz, alignment: { anchors: 192 } }
+  encoders-replaced: { kind: resonance-aligned, threshold: 6 Hz, alignment: { anchors: 192, replaced: 2.5 h } }

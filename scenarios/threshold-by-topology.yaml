@@ -8,8 +8,7 @@ radio: { kind: ieee802154, txPower: 8 dBm, listening: { kind: lpl, interval: 500
 battery: cr2032
 sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 2 Hz,
   episode: { every: 1 h, lasts: 5 min, magnitude: [15 Hz, 30 Hz] } } # random jumps
-encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] } # turns readings into vectors
-protocols: { resonance: { threshold: 0.1 } }
+protocols: { resonance: { threshold: 6 Hz } }
 sweep:
   variants:
     layout:
@@ -17,5 +16,5 @@ sweep:
       grid: {} # no change, since the file's own layout is a grid
       clusters: { nodes.placement: { kind: clusters, clusters: 4, radius: 10 m, width: 150 m, height: 150 m } }
       small-world: { topology: { kind: small-world, neighbours: 4, rewire: 10 % } }
-  protocols.resonance.threshold: [0.02, 0.05, 0.1, 0.2]
+  protocols.resonance.threshold: [1.5 Hz, 3 Hz, 6 Hz, 12 Hz]
 repeat: { seeds: 6 }

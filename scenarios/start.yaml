@@ -5,27 +5,22 @@ description: >
   all five parts: semantic filter, gossip, V-Frames, Procrustes alignment and phase locking. All filters withhold the same change.
   Each row's settings were chosen on other seeds, for an overall error of at most 5 %, a PDR of at least 95 % and a p90 latency of at most 3 s.
 seed: start
-duration: 430 min # six measured hours, in which each locked node sends one long beacon for discovery
-warmup: 70 min # until a heartbeat has replaced the first readings that the full stack loses while it starts
+duration: 430 min # after the warm-up, six hours, in which each locked node sends one long beacon for discovery
 nodes:
   count: 24
-  gateways: 1
-  board: nrf52840
   draws: [adxl362]
   accelerator: { kind: slim-llama, clock: 25 MHz }
-  clockDrift: 20 ppm
   placement: { kind: grid, spacing: 70 m, columns: 12 }
 radio: { kind: ieee802154, txPower: 8 dBm }
 routing: known # precomputed routes cost nothing; with rpl, tune again
 channel: { environment: factory, pathLoss: { shadowing: 0 dB } } # without random obstacles, every seed needs the same relays
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 2 h, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
-encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
-audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
+encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] } # narrower than the rarest readings, so that the full stack can align finer steps
+audience: { tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 compare: { deadband: 7 Hz } # five rows with equal filters
-# `tune` chose each row's mode and settings, except TSCH's beacons and slotframes, which are the best of a few tried on eight other seeds.
-# This command searches all of them, and writes them to out/search/tuned.yaml:
+# `tune` chose the settings below. This command repeats its search, and writes them to out/search/tuned.yaml:
 #   npx resonance sweep scenarios/start.yaml --out out/search --seed start-tuning --set protocols=null --set tune.seeds=12 \
 #     --set "verdict={ by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }"
 protocols:
@@ -40,25 +35,33 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 1 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 157, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 43 }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 181, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 17 }
   mqtt-deadband:
     keepAlive: 1 h
     responseTimeout: 5 min
     reconnectMax: 20 min
-    radio: &shared # three rows share this radio, so only their protocols differ
+    radio:
       retries: 15
       listening:
         kind: tsch
         receiveWindow: 1 ms
         beaconInterval: 1 min
         keepAlive: 2 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 199, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 43 }
-  mqtt-sn: { radio: *shared }
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 181, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 97 }
+  mqtt-sn:
+    radio: &shared # the search chose the same radio for two rows
+      retries: 15
+      listening:
+        kind: tsch
+        receiveWindow: 1 ms
+        beaconInterval: 1 min
+        keepAlive: 2 min
+        schedule: { beaconSlotframe: 6397, unicastSlotframe: 223, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 17 }
   resonance: { radio: *shared }
   resonance-full:
-    ttl: 6
+    ttl: 5
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
-    phase: { beacon: 337 s, guard: 2 ms }
+    phase: { beacon: 15 min, guard: 2 ms }
     radio: { ccaThreshold: 8 dB, listening: { interval: 710 ms } }
 show: [lifetime, p90 latency] # the rows were tuned for these; their alarm delay is mostly the wait for a sample
 repeat: { seeds: 3 }

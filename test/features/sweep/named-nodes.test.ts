@@ -29,7 +29,7 @@ protocols: { meshtastic: { report: { interval: 15 min } } }
   const check = (routers: string) =>
     checkCells({ file, text: readFileSync(file, "utf8"), set: [`protocols.meshtastic.roles.router=${routers}`] });
   // The comma sweeps two router lists; each combination of swept values is a cell.
-  expect(check("[tower],[hill]")).toEqual({ problems: [], checked: 2, needs: expect.any(Array) });
+  expect(check("[tower],[hill]")).toEqual({ problems: [], checked: 2, isStopped: false, needs: expect.any(Array) });
   expect(check("[tower],[towre]").problems).toMatchObject([
     { cell: { index: 1 }, hint: expect.stringContaining("tower") },
   ]);

@@ -19,7 +19,7 @@ const FAULTS = [
   "{ who: node-2, at: 25 s, for: 10 s, memory: kept }",
   "{ who: gateways, at: 50 s, for: 15 s }",
 ];
-const SETTINGS = ["duration=2 min", "nodes.count=3", `faults=[${FAULTS.join(", ")}]`];
+const SETTINGS = ["duration=2 min", "nodes.count=3", "routing=known", `faults=[${FAULTS.join(", ")}]`];
 const SHORT_RUN = [fileOfShipped("programs/mqtt-js"), ...SETTINGS.flatMap((one) => ["--set", one]), "--json"];
 /** Results and logs must not depend on the host's environment. */
 const OTHER_ENVIRONMENT = { env: { TZ: "Asia/Kolkata", LC_ALL: "de_DE.UTF-8", QOS: "2", DEBUG: "*" } };

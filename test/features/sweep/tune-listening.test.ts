@@ -57,7 +57,8 @@ describe("the modes beside low-power listening", () => {
     ["mqtt-sn", ["radio.leaves=sleepy-leaf"], []],
     ["mqtt-sn", ["protocols.mqtt-sn.radio.listening=tsch"], []],
     ["flood", [NEAR], ["sleepy-leaf"]],
-    ["flood", ["nodes.count=12"], []],
+    ["flood", ["nodes.count=12"], ["sleepy-leaf"]],
+    ["flood", ["audience.who=all"], []],
   ])("of %s with %j are %j", (name, set, modes) => {
     expect(valuesOf(jobOf(name, set).job, "radio.listening.kind")).toEqual(modes);
   });

@@ -54,8 +54,15 @@ const nobodyMoves: Law = (row, simulator = simulate) => {
   return differences(simulator(standing).protocols.subject, simulator(withKey).protocols.subject);
 };
 
+/** Without a written `scan`, Bluetooth mesh would choose the network for all protocols. */
+function withWrittenScan(scenario) {
+  if (scenario.radio?.kind !== "ble") return scenario;
+  const { scan } = loadScenario(fileOf(scenario)).scenario.settings.radio;
+  return { ...scenario, radio: { ...scenario.radio, scan } };
+}
+
 const ignoresOthers: Law = (row, simulator = simulate) => {
-  const alone = scenarioOf(row);
+  const alone = withWrittenScan(scenarioOf(row));
   // The first two can change the defaults of a radio.
   const others = ["mqtt", "bluetooth-mesh", "gossip"].map((protocol) => protocolOf({ ...row, protocol }));
   const together = [...others, protocolOf(row)]

@@ -43,7 +43,7 @@ describe("adjustable settings", () => {
       "every 40 s",
       "once a minute",
     ]);
-    expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 2.97 Hz", "[changes above 6 Hz]"]);
+    expect(labels(hall, "what is reported")?.slice(1, 3)).toEqual(["changes above 3 Hz", "[changes above 6 Hz]"]);
     expect(labels(hall, "nodes that relay")).toEqual(["on batteries", "[on mains power]"]);
     expect(labels(hall, "radio preset")).toBeUndefined();
     expect(labels(panelFor("machine-messages"), "what is reported")?.[2]).toMatch(/^\[.* 70 %\]$/);

@@ -12,8 +12,8 @@ describe("a followed life", () => {
     // Its life is the shortest, so the days before the first skip weigh most.
     ["stack", 0.02, 0.8],
     ...["mesh-outages", "grid-failures", "mesh-failures"].map((name) => [name, 0.05, 0.4]),
+    ["mesh", 0.05, 0.85],
     // These miss the aims of 2 % and 5 %, and stay within the error that a result states.
-    ["mesh", SKIP_ERRORS.rpl, 0.85],
     ["large-grid", SKIP_ERRORS.rpl, 0.85],
     ["grid-outages", SKIP_ERRORS.faults, 0.4],
   ])("of %s is within %d of direct simulation at every mark, and skips over %d of the time", (name, error, skipped) => {
@@ -24,12 +24,10 @@ describe("a followed life", () => {
     expect(followed.skippedShare).toBeGreaterThan(skipped);
   });
 
-  // The known misses keep their aims here, so that mending one fails this test.
-  it.fails.each([
-    ["large-grid", 0.02],
-    ["mesh", 0.05],
-  ])("of %s is within its aim of %d", (name, error) => {
-    expect(Math.max(...markErrors(followSmall(name, true), DIRECT[name]).map(Math.abs))).toBeLessThan(error);
+  // This known miss keeps its aim here, so that mending it fails this test.
+  it.fails("of large-grid is within its aim of 0.02", () => {
+    const errors = markErrors(followSmall("large-grid", true), DIRECT["large-grid"]);
+    expect(Math.max(...errors.map(Math.abs))).toBeLessThan(0.02);
   });
 
   it("without skips is the stored one", () => {

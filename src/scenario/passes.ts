@@ -3,7 +3,7 @@
 import { expandCompare } from "./compare.ts";
 import { loadCustomModules } from "./custom-modules.ts";
 import { findDeadbandThresholds, fitThresholds, type WrittenDeadband } from "./defaults/deadband-threshold.ts";
-import { deriveGateways, deriveSettings, deriveWarmup } from "./defaults/derive.ts";
+import { deriveDirection, deriveGateways, deriveSettings, deriveWarmup } from "./defaults/derive.ts";
 import { findQuestions, type Question } from "./defaults/questions.ts";
 import { type SensorFacts, Site } from "./defaults/site.ts";
 import { deriveTestAlarms } from "./defaults/test-alarms.ts";
@@ -81,7 +81,10 @@ const PASSES: { readonly [name: string]: Pass } = {
   decodeSite(draft) {
     const { root, derived, supplied } = draft;
     if (root.resolved === true) return root.compare === undefined ? [] : [STORED_COMPARE];
-    const site = Site.decode(root, derived, supplied.sensors);
+    const decode = (): Site | InvalidSetting[] => Site.decode(root, derived, supplied.sensors);
+    const written = decode();
+    // The other rules need the range of the readings, which depends on the episodes' direction.
+    const site = !Array.isArray(written) && deriveDirection(written) ? decode() : written;
     if (!Array.isArray(site)) draft.site = site;
     // Otherwise the decoder finds these errors again, together with those of the protocols, unless the protocols need the site.
     else if (root.compare !== undefined || findDeadbandThresholds(root).size > 0) return site;

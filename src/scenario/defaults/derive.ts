@@ -39,7 +39,6 @@ export function deriveGateways(root: MutableSettings, derived: DerivedSetting[])
 export function deriveSettings(site: Site): void {
   deriveGrace(site);
   deriveHystereses(site);
-  deriveDirection(site);
   deriveLink(site);
   for (const row of site.rows) {
     deriveSteering(site, row);
@@ -96,14 +95,19 @@ function deriveHystereses(site: Site): void {
   for (const [i, own] of perNode.entries()) derive(own.alarm, ["audience", "perNode", i, "alarm"], own.node);
 }
 
-/** Each episode counts as an alarm, so one that moved away from a single limit would be missed by every protocol. */
-function deriveDirection(site: Site): void {
+/**
+ * Each episode counts as an alarm, so one that moved away from a single limit would be missed by every protocol.
+ * @returns whether it derived a direction
+ */
+export function deriveDirection(site: Site): boolean {
   const { alarm, perNode = [] } = site.audience;
   const direction = alarm?.above !== undefined ? "up" : alarm?.below !== undefined ? "down" : undefined;
-  if (direction === undefined || perNode.some((own) => own.alarm !== undefined)) return;
+  if (direction === undefined || perNode.some((own) => own.alarm !== undefined)) return false;
+  const before = site.derived.length;
   for (const { path, sensor } of site.sensors)
     if (sensor.kind === "episodes")
       site.fill([...path, "episode", "direction"], direction, "episodes move towards the alarm's only limit");
+  return site.derived.length > before;
 }
 
 /** On Wi-Fi, raw datagrams would otherwise use another link than MQTT. */

@@ -59,6 +59,7 @@ describe("a derived value", () => {
     // The largest jump in both directions, and three standard deviations of the noise.
     ["encoder.range", [], ["-2.3 °C", "10.3 °C"]],
     ["encoder.range", ["sensor.episode.direction=up"], ["3.7 °C", "10.3 °C"]],
+    ["encoder.range", ["audience.alarm={ above: 6 °C }"], ["3.7 °C", "10.3 °C"]],
     // Two dimensions for each step, and 5.5 steps in each of the range's 12.6 thresholds.
     [`${OF_ROW}.encoder.dimensions`, [], 140],
     [`${OF_ROW}.encoder.dimensions`, [`${OF_ROW}.threshold=0.3 °C`], 378],

@@ -19,7 +19,7 @@ export function alarmSentences(decision: Decision): readonly string[] {
   const row = study.arms.length > 1 && names.label({ protocol: arm.protocol, settings });
   const where = `(${[row, node, fault].filter(Boolean).join(", ")})`;
   const cause = isWithheld ? ", because the filter withheld it; reporting.crossings: sent would send it" : "";
-  if (delayS === undefined) return [`An alarm of ${timeText(lastsS)} never arrives ${where}${cause}.`];
+  if (delayS === undefined) return [`An alarm that lasts ${timeText(lastsS)} never arrives ${where}${cause}.`];
   const isLimited = entries.some(({ limits }) => limits.some(({ decidedBy }) => decidedBy === ALARM_DELAY));
   const sampling =
     samplingS >= SAMPLING_SHARE * delayS ? `, of which ${timeText(samplingS)} is the wait for a sample` : "";

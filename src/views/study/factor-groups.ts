@@ -36,14 +36,19 @@ export function factorGroups(
 ): readonly FactorGroup[] {
   const settingNames = new SettingNames(study);
   const summarise = summariserOf(study, metric);
-  const known = new Map([...study.arms, ...(study.added?.refined ?? [])].map((arm) => [armKey(arm), arm]));
+  const known = Map.groupBy([...study.arms, ...(study.added?.refined ?? [])], armKey);
+  // Variants can share an arm's runs, and then each has its own cell.
+  const original = (arm: Arm): Arm | undefined => {
+    const same = known.get(armKey(arm));
+    return same?.find(({ cell }) => cell === arm.cell) ?? same?.at(-1);
+  };
   return groups.map((decision) => {
     const entries = decision.entries.filter(({ simulated }) => known.has(armKey(simulated)));
-    const best = entries.map((entry) => summarise(decision, known.get(armKey(entry.simulated))!, runsOf(entry)));
+    const best = entries.map((entry) => summarise(decision, original(entry.simulated)!, runsOf(entry)));
     return {
       label: settingNames.list(decision.factors),
       decision,
-      arms: decision.arms.flatMap((arm) => known.get(armKey(arm)) ?? []),
+      arms: decision.arms.flatMap((arm) => original(arm) ?? []),
       best,
       unable: new Set(best.filter((_, i) => !isEligible(entries[i]))),
     };

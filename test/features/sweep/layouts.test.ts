@@ -1,6 +1,7 @@
 // A sweep of layouts names them, describes their sites, and says what they change.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { parse } from "csv-parse/sync";
 import { afterAll, describe, expect, it } from "vitest";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
@@ -42,6 +43,20 @@ async function swept(name, text, ...flags) {
   const rowsOf = (id) => report.tables.find((table) => table.id === id).groups.flatMap(({ rows }) => rows);
   return { out, report, rowsOf, codes: diagnostics.map(({ code }) => code) };
 }
+
+it("a protocol that two variants share does not compete in a third", { timeout: 120_000 }, async () => {
+  const variants = `sweep:
+  variants:
+    case:
+      plain: {}
+      other-protocol: { protocols.mqtt-sn.qos: 1 }
+      lossy: { channel.loss: 95 % }
+`;
+  const { out } = await swept("shared", SITE.replace("[send-all]", "[mqtt-sn, send-all]") + variants);
+  const rows = parse(readFileSync(join(out, "data/settings.csv"), "utf8"), { columns: true, bom: true });
+  const own = rows.filter(({ protocol }) => protocol === "send-all");
+  expect(own.map((row) => row["variants.case"])).toEqual(["plain", "other-protocol", "lossy"]);
+});
 
 describe("a sweep of named layouts", { timeout: 120_000 }, () => {
   it("gives each its neighbours and hops, a sentence, and a cell that repeats it", async () => {

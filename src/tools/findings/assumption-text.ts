@@ -1,7 +1,7 @@
 /** The text on the assumptions behind the README's conclusions: its section of the paper, and its results on the data page. */
 import type { Value } from "./contest.ts";
-import { ASSUMPTION_NAMES, type Assumption, type AssumptionStudy } from "./definitions/assumptions.ts";
-import { ratio, table, whole } from "./format.ts";
+import { ASSUMPTION_NAMES, type Assumption, type AssumptionStudy, OUTAGES } from "./definitions/assumptions.ts";
+import { ratio, table, times, whole } from "./format.ts";
 import { nameOf, ratioBetween } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
@@ -47,6 +47,9 @@ export const WITHOUT_TSCH: Conclusion = {
   rival: { name: "MQTT-SN", protocols: ["mqtt-sn-lpl"] },
 };
 
+/** The same for a stack that has only TSCH. */
+export const ONLY_TSCH: Conclusion = { ...WITHOUT_TSCH, rival: { name: "MQTT-SN", protocols: ["mqtt-sn"] } };
+
 /** A conclusion's ratio of lifetimes under an assumption, or the name of a side that meets no limits there. */
 export function testConclusion(
   results: Results,
@@ -62,12 +65,13 @@ export function testConclusion(
   return bestRival ? ratioBetween(cell, best.protocol, bestRival.protocol) : rival.name;
 }
 
-/** Whether each side's longest-lived protocol meets the limits. If one misses them narrowly, a ratio would flatter the other side. */
+/** Whether each ratio is between the sides' longest-lived protocols. If one misses the limits narrowly, it would flatter the other side. */
 export function hasEligibleLeaders(results: Results, { study, own, rival }: Conclusion): boolean {
   return results[study].cells.every(({ protocols }) =>
     [own, rival].every((side) => {
       const members = protocols.filter(({ protocol }) => side.protocols.includes(protocol));
-      return members.toSorted((a, b) => b.days.mean - a.days.mean)[0].meetsLimits;
+      const [longest] = members.toSorted((a, b) => b.days.mean - a.days.mean);
+      return longest.meetsLimits || !members.some(({ meetsLimits }) => meetsLimits);
     }),
   );
 }
@@ -85,12 +89,14 @@ export function renderAssumptions(results: Results): string {
   ]);
   return `## What the conclusions rest on
 
-Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), and links can be lossier than ours. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The sections above match the row "No wait before a retry", since real stacks offer that rule and it helps MQTT-SN. The first two columns are for the site of \`npm start\`, which has free routes and an accelerometer.
+Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), links can be lossier than ours, and a network must also start and survive outages. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The sections above match the row "No wait before a retry", since real stacks offer that rule and it helps MQTT-SN. The first two columns are for the site of \`npm start\`, which has an accelerometer, and free routes except in the cold start. A cold start has no routes and no synchronisation at first, and is measured after the warm-up.
 
 ${table(["Assumption", ...heads], rows)}
 
-**Three conclusions hold under every assumption. The gain of phase locking does not:** it vanishes if unicast senders learn how their neighbours' clocks drift, by a rule of our own.
-Towards a gateway, MQTT-SN leads on TSCH, which needs none of these rules. If it may use only low-power listening, the full stack outlasts it where senders keep a fixed guard time or learn no phases, as ContikiMAC's do.`;
+**The first and third conclusions hold under every assumption, and gossip never wins towards a gateway.** It ties there on lossy links with the CC2420's rule. The gain of phase locking vanishes if unicast senders learn how their neighbours' clocks drift, by a rule of our own.
+
+- **Towards a gateway, MQTT-SN's lead depends on its choice of listening mode.** If it has only TSCH and the gateway is off once a day, its nodes scan for the network, and the full stack lasts ${times(testConclusion(results, ONLY_TSCH, OUTAGES) as Value)} as long. If it has only low-power listening, the full stack outlasts it where senders keep a fixed guard time or learn no phases, as ContikiMAC's do.
+- **Among neighbours, MQTT-SN needs its broker for every message.** With the daily outage, none of the settings that we tried met the limits.`;
 }
 
 /** The data page's table of one study. */

@@ -10,7 +10,7 @@ import { ratio, times, whole, years } from "./format.ts";
 import { describeVersions } from "./later-corrections.ts";
 import { benchmarkTable, lifetimeTable, partsTable } from "./paper-tables.ts";
 import type { Stale } from "./staleness.ts";
-import { bestVariant, entryOf, filterGain, ratioBetween } from "./standings.ts";
+import { bestVariant, entryOf, filterGain, ratioBetween, tabledLead } from "./standings.ts";
 import { STUDIES } from "./studies.ts";
 import { studyCommand } from "./study-command.ts";
 import type { Results } from "./summary.ts";
@@ -18,7 +18,7 @@ import { TOPICS, topicOf } from "./topics/index.ts";
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
-**Where nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly.** Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly. On [signals that drift](#drifting-signals-and-real-logs), both miss alarms unless nodes send each crossing of the limit.
+**Where nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly.** Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly. On [signals that drift](#drifting-signals-and-real-logs), both miss alarms unless nodes send each crossing of the limit. If the gateway is [sometimes off](#what-the-conclusions-rest-on), MQTT-SN stays ahead only with low-power listening, and not on TSCH.
 
 With a *deadband*, a node sends a reading only if it has changed enough. The *full stack* has [all five parts of Resonance](resonance.md), and *the flood* has only its gossip, its phase locking and a deadband.
 All results are for nRF52840 nodes with IEEE 802.15.4 on CR2032 cells, and *lifetime* is the time until the first cell is empty.`;
@@ -33,7 +33,7 @@ ${lifetimeTable(results)}
 
 ᵀ marks a protocol that runs on TSCH's time slots. Each figure is [the better of two](findings-data.md#hand-settings-against-the-search): with the settings that \`tune\` found, and with settings that we improved by hand.
 
-**Resonance leads only among neighbours with one distant broker.** With a second broker, MQTT-SN on TSCH ties with it.
+**Resonance leads clearly only among neighbours with one distant broker.** With a second broker, the flood lasts ${formatShare(tabledLead(results, "two-brokers", "flood") - 1)} longer than MQTT-SN on TSCH, which is at the edge of a tie.
 If the moving nodes roam a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m, only the flood meets the limits, and lasts ${wide("flood")} years. MQTT-SN on TSCH lasts ${wide("mqtt-sn-tsch")} years there, but its messages are too late.`;
 }
 
@@ -45,7 +45,7 @@ Twenty-four nodes line a tunnel. On the left, they report to a gateway at its en
 
 <img src="figures/latency.png" width="760" alt="Lifetime against the latency limit, for readings that go to the gateway and to neighbours">
 
-- **If readings go to the gateway, MQTT-SN leads at every limit from 1 to 30 s,** since gossip cannot shorten that path. Without TSCH, it ties at 1 s, and leads from 2 s.
+- **If readings go to the gateway, MQTT-SN leads at limits of 1 to 5 s,** since gossip cannot shorten that path. From 20 s, the two tie.
 - **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN on TSCH catches up at about 20 s.
 
 The lead among neighbours depends on the layout:
@@ -105,9 +105,9 @@ On average over the seeds, a setting must keep the error (NRMSE) within 0.05, de
 const LIMITS = `## Limits
 
 - The settings fit these sites as written, and leave almost no margin.
-- TSCH's receive window is 1 ms, the shortest that we know from Contiki-NG's own configurations. Our model has no jitter of time stamps to limit it. In a trial on four seeds, 600 µs gave MQTT-SN 12 to 21 % more lifetime at the sites with fixed relays, and a lead with two brokers.
+- TSCH's receive window is 1 ms, the shortest that we know from Contiki-NG's own configurations. Our model has no jitter of time stamps to limit it. In a trial on four seeds, 600 µs gave MQTT-SN 16 to 17 % more lifetime among the machines and with two brokers, but no reliable gain along the tunnel.
 - All nodes of a protocol check the channel at the same interval, and all relays run on batteries. A relay on mains power could listen all the time.
-- RPL and TSCH send far fewer control frames than at Contiki-NG's defaults, and TSCH starts synchronised. Among moving nodes, our RPL [delivers more](models/validation.md#rpl-and-tsch) than Contiki-NG's.
+- RPL and TSCH send far fewer control frames than at Contiki-NG's defaults, and start with a formed network, except in the row "Cold start with RPL". Among moving nodes, our RPL [delivers more](models/validation.md#rpl-and-tsch) than Contiki-NG's.
 - Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves and in \`npm start\`, and links are synthetic. So are the signals, except for two logs, and those of the sites only jump.
 - The intervals cover neither better settings nor the [models' limits](models/limits.md).`;
 

@@ -93,6 +93,10 @@ export function bestKnown(results: Results, site: SiteName, protocol: string): B
   return searched.objective!.mean > byHand.days.mean ? { days: searched.objective!, isOnTsch } : byHand;
 }
 
+/** In the table of lifetimes, a protocol's figure divided by MQTT-SN's. */
+export const tabledLead = (results: Results, site: SiteName, protocol: string): number =>
+  bestKnown(results, site, protocol).days.mean / bestKnown(results, site, "mqtt-sn").days.mean;
+
 /** On the latency curves, the flood's lifetime divided by that of its best rival. */
 export function floodLead(
   results: Results,

@@ -1,9 +1,9 @@
 /** The conditions on which the sentences of the paper and its data page hold. */
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
-import { CONCLUSIONS, hasEligibleLeaders, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
+import { CONCLUSIONS, hasEligibleLeaders, ONLY_TSCH, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
 import type { Value } from "./contest.ts";
-import { ASSUMPTION_NAMES, type Assumption } from "./definitions/assumptions.ts";
-import { type CurveSite, LATENCY_LIMITS_S, LOAD_STUDIES, PRICES_UC } from "./definitions/curves.ts";
+import { ASSUMPTION_NAMES, type Assumption, CC2420, OUTAGES } from "./definitions/assumptions.ts";
+import { type CurveSite, LOAD_STUDIES, PRICES_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, type VariantName } from "./definitions/sites.ts";
 import { requireStatements } from "./guards.ts";
@@ -19,6 +19,7 @@ import {
   listMissedLimits,
   lockTimeS,
   ratioBetween,
+  tabledLead,
 } from "./standings.ts";
 import type { Results } from "./summary.ts";
 
@@ -33,8 +34,6 @@ export function checkStatements(results: Results): void {
     PRICES_UC.flatMap((priceUc) => limitsS.map((limitS) => floodLead(results, site, limitS, priceUc, rivals)));
   const leadOver = (site: SiteName | VariantName, protocol: string) =>
     ratioBetween(results[site], protocol, bestVariant(results[site], "mqtt-sn")).mean;
-  const tabledLead = (site: SiteName, protocol: string) =>
-    bestKnown(results, site, protocol).days.mean / bestKnown(results, site, "mqtt-sn").days.mean;
   const pdrOf = (protocol: string) =>
     entryOf(neighbours, protocol).limits.find(({ metric }) => metric === "deliveryRatio")!.mean!;
   const gains = (part: string) => part === "Gossip, in a line" || part.startsWith("Phase locking");
@@ -57,27 +56,33 @@ export function checkStatements(results: Results): void {
       "MQTT-SN on TSCH is too late there": listMissedLimits(entryOf(results["wide-field"], "mqtt-sn-tsch")).some(
         ({ metric }) => metric === P90_LATENCY,
       ),
-      "in the table, Resonance leads only among neighbours with one broker": SITES.every((site) =>
-        ["flood", "full-stack"].every((protocol) => leads(tabledLead(site, protocol)) === (site === "neighbours")),
-      ),
-      "with two brokers, MQTT-SN on TSCH ties":
-        ties(tabledLead("two-brokers", "flood")) && bestKnown(results, "two-brokers", "mqtt-sn").isOnTsch,
+      "in the table, Resonance leads among neighbours with one broker, and at no other site except that with two":
+        SITES.filter((site) => site !== "two-brokers").every((site) =>
+          ["flood", "full-stack"].every(
+            (protocol) => leads(tabledLead(results, site, protocol)) === (site === "neighbours"),
+          ),
+        ),
+      "with two brokers, the flood's lead over MQTT-SN on TSCH is at the edge of a tie":
+        Math.abs(tabledLead(results, "two-brokers", "flood") - 1 - SEARCH_SCATTER) < 0.03 &&
+        bestKnown(results, "two-brokers", "mqtt-sn").isOnTsch,
       "under every assumption, each side has its best within the limits": Object.values(CONCLUSIONS).every(
         (conclusion) => hasEligibleLeaders(results, conclusion),
       ),
       "the filter ties with a deadband under every assumption": holds("The filter ties with a deadband", ({ mean }) =>
         ties(mean),
       ),
-      "towards a gateway, gossip loses under every assumption": holds("Gossip loses towards a gateway", ({ mean }) =>
-        trails(mean),
+      "towards a gateway, gossip loses, except for a tie with the CC2420's rule":
+        holds("Gossip loses towards a gateway", ({ mean }) => trails(mean), allBut(CC2420)) &&
+        holds("Gossip loses towards a gateway", ({ mean }) => ties(mean), [CC2420]),
+      "it wins against TSCH if the gateway has outages": leads(
+        (testConclusion(results, ONLY_TSCH, OUTAGES) as Value).low,
       ),
       "without TSCH, it wins against a fixed guard and unlearnt phases": (
         ["Fixed guard", "No learnt phases"] as const
       ).every((assumption) => leads((testConclusion(results, WITHOUT_TSCH, assumption) as Value).low)),
-      "among neighbours, gossip wins under every assumption": holds(
-        "Gossip wins among neighbours in a line",
-        ({ low }) => leads(low),
-      ),
+      "among neighbours, gossip wins under every assumption, and alone meets the limits with outages":
+        holds("Gossip wins among neighbours in a line", ({ low }) => leads(low), allBut(OUTAGES)) &&
+        testConclusion(results, CONCLUSIONS["Gossip wins among neighbours in a line"], OUTAGES) === "MQTT-SN",
       "phase locking gains, except against senders that learn the drift":
         holds("Phase locking gains there", ({ low }) => low > 1, allBut("Learnt drift")) &&
         holds("Phase locking gains there", ({ low }) => low < 1, ["Learnt drift"]),
@@ -86,10 +91,8 @@ export function checkStatements(results: Results): void {
           protocols.flood.days > protocols["mqtt-sn"].days ===
           ratioBetween(results[site as NewSiteName], "flood", "mqtt-sn").mean > 1,
       ),
-      "MQTT-SN leads to a gateway at every limit": leadsAt("deep", LATENCY_LIMITS_S).every(trails),
-      "without TSCH, it ties at 1 s, and leads from 2 s":
-        leadsAt("deep", [1], ["mqtt-sn"]).every(ties) &&
-        leadsAt("deep", [2, 3, 5, 10, 20, 30], ["mqtt-sn"]).every(trails),
+      "MQTT-SN leads to a gateway up to 5 s, and ties from 20 s":
+        leadsAt("deep", [1, 2, 3, 5]).every(trails) && leadsAt("deep", [20, 30]).every(ties),
       "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
       "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
       "MQTT-SN has caught up from 20 s": leadsAt("neighbours", [20, 30]).every((ratio) => !leads(ratio)),

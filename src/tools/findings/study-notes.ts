@@ -28,7 +28,7 @@ export function listStudyNotes(results: Results): { readonly [study in StudyName
       "The nodes work as those near one gateway do, so the network's size hardly matters. They boot within 30 min, and report to any gateway.",
     deep: "The nodes are 36 m apart.",
     moving:
-      "The nodes walk at 1 m/s, and each has an alarm every hour. Nine in ten messages reach the gateway directly, so a far longer slotframe also meets the limit on the p90 latency. In a trial, one of 20 s gave MQTT-SN 4.0 years. We allow none beyond the limit, since every relayed message would be late.",
+      "The nodes walk at 1 m/s, and each has an alarm every hour. Nine in ten messages reach the gateway directly, so a far longer slotframe also meets the limit on the p90 latency. We allow none beyond the limit, since every relayed message would be late.",
     neighbours:
       "The nodes are 36 m apart. Gossip by unicast pays for finding its neighbours, sends a frame to each of them, and delivers fewer messages than the flood.",
     room: "MQTT-SN without TSCH uses coordinated sampled listening (CSL).",

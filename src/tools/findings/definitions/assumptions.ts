@@ -1,4 +1,4 @@
-/** The README's conclusions under other rules of the radio model, and on lossy links. */
+/** The README's conclusions under other rules of the radio model, on lossy links, after a cold start, and with outages. */
 import { poseQuestion } from "../../../study/conclusion/index.ts";
 import type { Parameters, Study } from "../../../study/study.ts";
 import { read } from "../../project.ts";
@@ -9,35 +9,30 @@ import { parseContent } from "../scenario-content.ts";
 import { formatOverride } from "../study-command.ts";
 import { siteFile } from "./sites.ts";
 
-const DEFAULTS = {
-  "radio.listening.drift": "worst-case",
-  "radio.listening.retryWait": "intervals",
-  "radio.listening.afterCorruptCopy": "listen",
-  "radio.captureMargin": "off",
-  "channel.loss": "0 %",
-};
+const LOSSY = "20 % link loss";
+export const CC2420 = "20 % link loss, and the CC2420's rule";
+const COLD_START = "Cold start with RPL";
+export const OUTAGES = "Gateway off for 10 min a day";
 
-/** Each assumption changes one setting, except the last. Those of the radio are the alternatives that `--flip` tries. */
-export const ASSUMPTIONS = {
-  Defaults: DEFAULTS,
-  "Fixed guard": { ...DEFAULTS, "radio.listening.drift": "fixed-guard" },
-  "Learnt drift": { ...DEFAULTS, "radio.listening.drift": "learnt" },
-  "No learnt phases": { ...DEFAULTS, "radio.listening.drift": "no-phase" },
-  "No wait before a retry": { ...DEFAULTS, "radio.listening.retryWait": "none" },
-  "Capture margin of 3 dB": { ...DEFAULTS, "radio.captureMargin": "3 dB" },
-  "20 % link loss": { ...DEFAULTS, "channel.loss": "20 %" },
-  "20 % link loss, and the CC2420's rule": {
-    ...DEFAULTS,
-    "channel.loss": "20 %",
-    "radio.listening.afterCorruptCopy": "sleep",
-  },
+/** The settings that each assumption changes at every site. Those of the radio are the alternatives that `--flip` tries. */
+const ASSUMPTIONS = {
+  Defaults: {},
+  "Fixed guard": { "radio.listening.drift": "fixed-guard" },
+  "Learnt drift": { "radio.listening.drift": "learnt" },
+  "No learnt phases": { "radio.listening.drift": "no-phase" },
+  "No wait before a retry": { "radio.listening.retryWait": "none" },
+  "Capture margin of 3 dB": { "radio.captureMargin": "3 dB" },
+  [LOSSY]: { "channel.loss": "20 %" },
+  [CC2420]: { "channel.loss": "20 %", "radio.listening.afterCorruptCopy": "sleep" },
+  [COLD_START]: {},
+  [OUTAGES]: {},
 } as const satisfies { readonly [label: string]: Parameters };
 
 export type Assumption = keyof typeof ASSUMPTIONS;
 export const ASSUMPTION_NAMES = Object.keys(ASSUMPTIONS) as readonly Assumption[];
 
-/** A protocol's settings by their paths within it. The first says how often its receivers wake, and `null` leaves a setting out. */
-type Settings = { readonly [path: string]: string | number | null };
+/** A protocol's settings by their paths within it. The first says how often its receivers wake. */
+type Settings = { readonly [path: string]: string | number };
 
 /** By protocol, the settings that were chosen on other seeds. An assumption lists only those that differ from the defaults'. */
 type Contenders = {
@@ -48,17 +43,22 @@ const INTERVAL = "radio.listening.interval";
 const GUARD = "radio.listening.guard";
 const SLOTFRAME = "radio.listening.schedule.unicastSlotframe";
 const COPIES = "forward.threshold";
-const LOSSY = "20 % link loss";
-const CC2420 = "20 % link loss, and the CC2420's rule";
+const BEACON = "phase.beacon";
+const TSCH_START = "radio.listening.start";
 
 const settingsUnder = (own: Contenders[string], assumption: Assumption): Settings => ({
   ...own.Defaults,
   ...own[assumption],
 });
 
+/** The name of an assumption in a sweep. */
+const variantOf = (assumption: Assumption): string => assumption.toLowerCase().replaceAll(/\W+/gu, "-");
+
 function summariseAssumption(study: Study, assumption: Assumption, contenders: Contenders) {
   const { limits } = poseQuestion(study);
-  const arms = Object.keys(contenders).map((name) => findArm(study, name, ASSUMPTIONS[assumption]));
+  const arms = Object.keys(contenders).map((name) =>
+    findArm(study, name, { "variants.assumption": variantOf(assumption) }),
+  );
   return {
     assumption,
     protocols: arms.map((arm) => ({
@@ -73,22 +73,32 @@ function summariseAssumption(study: Study, assumption: Assumption, contenders: C
   };
 }
 
-function defineAssumptionStudy(file: string, set: readonly string[], contenders: Contenders) {
-  const assumed = Object.values<Parameters>(ASSUMPTIONS);
-  const together = Object.fromEntries([
-    ...Object.keys(DEFAULTS).map((path) => [path, assumed.map((values) => values[path])]),
-    ...Object.entries(contenders).flatMap(([name, own]) =>
-      Object.keys(own.Defaults).map((path) => [
-        `protocols.${name}.${path}`,
-        ASSUMPTION_NAMES.map((assumption) => settingsUnder(own, assumption)[path]),
-      ]),
-    ),
-  ]);
+/** The changes with which a site measures one day, in which its gateway is off once. */
+function withDailyOutage(file: string, warmupMin: number): object {
+  const faults = parseContent(read(file)).faults as readonly object[];
+  const outage = { who: "gateways", at: "12 h", for: "10 min" };
+  return { duration: `${warmupMin + 24 * 60} min`, faults: [...faults, outage] };
+}
+
+/** @param ofSite the further changes that some assumptions need at this site */
+function defineAssumptionStudy(
+  file: string,
+  set: readonly string[],
+  ofSite: { readonly [name in Assumption]?: object },
+  contenders: Contenders,
+) {
+  const variants = ASSUMPTION_NAMES.map((assumption) => {
+    const own = Object.entries(contenders).flatMap(([name, settings]) =>
+      Object.entries(settingsUnder(settings, assumption)).map(([path, value]) => [`protocols.${name}.${path}`, value]),
+    );
+    return [variantOf(assumption), { ...ASSUMPTIONS[assumption], ...ofSite[assumption], ...Object.fromEntries(own) }];
+  });
+  const sweep = { variants: { assumption: Object.fromEntries(variants) } };
   const { verdict } = parseContent(read(siteFile("neighbours")));
   return {
     file,
     only: Object.keys(contenders),
-    set: [...set, formatOverride("verdict", verdict), formatOverride("sweep", { together })],
+    set: [...set, formatOverride("verdict", verdict), formatOverride("sweep", sweep)],
     seeds: 20,
     measure: (study: Study) => ({
       cells: ASSUMPTION_NAMES.map((assumption) => summariseAssumption(study, assumption, contenders)),
@@ -96,10 +106,32 @@ function defineAssumptionStudy(file: string, set: readonly string[], contenders:
   };
 }
 
-const ON_TSCH = { Defaults: { [SLOTFRAME]: 223 }, [LOSSY]: { [SLOTFRAME]: 89 }, [CC2420]: { [SLOTFRAME]: 89 } };
+const ON_TSCH = {
+  Defaults: { [SLOTFRAME]: 223 },
+  [LOSSY]: { [SLOTFRAME]: 73 },
+  [CC2420]: { [SLOTFRAME]: 73 },
+  [COLD_START]: { [SLOTFRAME]: 181, [TSCH_START]: "cold" },
+};
+/** The slowest timers that `tune` offers. */
+const COLD_RPL = {
+  start: "cold",
+  minInterval: "32768 ms",
+  doublings: 9,
+  redundancy: 1,
+  probeInterval: "off",
+  disInterval: "512 s",
+  routeLifetime: "254 min",
+};
 // With a guard as long as the interval, a sender relies on no prediction.
 const ON_LPL = {
-  Defaults: { [INTERVAL]: "850 ms", [GUARD]: "2 ms" },
+  Defaults: {
+    [INTERVAL]: "850 ms",
+    [GUARD]: "2 ms",
+    "radio.ccaThreshold": "8 dB",
+    "radio.retries": 15,
+    "radio.leaves.kind": "sleepy-leaf",
+    "radio.leaves.pollInterval": "1 h",
+  },
   "Fixed guard": { [INTERVAL]: "470 ms", [GUARD]: "470 ms" },
   "Learnt drift": { [INTERVAL]: "860 ms" },
   "No learnt phases": { [INTERVAL]: "500 ms" },
@@ -108,16 +140,11 @@ const ON_LPL = {
   [CC2420]: { [INTERVAL]: "380 ms" },
 };
 
-/** The first example's routed filters with low-power listening, which does better than TSCH on lossy links. */
-function addLowPowerListening(): readonly string[] {
-  const radio = {
-    ccaThreshold: "8 dB",
-    retries: 15,
-    listening: { kind: "lpl" },
-    leaves: { kind: "sleepy-leaf", pollInterval: "1 h" },
-  };
-  return ["mqtt-sn", "resonance"].map((kind) => formatOverride(`protocols.${kind}-lpl`, { kind, radio }));
-}
+/** The first example's routed filters with low-power listening, which can do better than TSCH under other assumptions. */
+const LPL_RIVALS = ["mqtt-sn", "resonance"].flatMap((kind) => [
+  `protocols.${kind}-lpl.kind=${kind}`,
+  `protocols.${kind}-lpl.radio.listening.kind=lpl`,
+]);
 
 /** The site's file gives these protocols a rule for retries, which would override the assumption's. */
 const WITHOUT_OWN_RETRY_RULES = ["mqtt-sn", "unicast"].map(
@@ -127,45 +154,55 @@ const WITHOUT_OWN_RETRY_RULES = ["mqtt-sn", "unicast"].map(
 export const ASSUMPTION_STUDIES = {
   "start-assumptions": defineAssumptionStudy(
     "scenarios/start.yaml",
-    ["seed=start-assumptions-7", ...addLowPowerListening()],
+    ["seed=start-assumptions-8", ...LPL_RIVALS],
+    { [COLD_START]: { routing: "rpl", rpl: COLD_RPL }, [OUTAGES]: withDailyOutage("scenarios/start.yaml", 70) },
     {
       "mqtt-sn": ON_TSCH,
       "mqtt-sn-lpl": ON_LPL,
       resonance: ON_TSCH,
       "resonance-lpl": ON_LPL,
       "resonance-full": {
-        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, threshold: null },
-        [LOSSY]: { [INTERVAL]: "710 ms" },
-        [CC2420]: { [INTERVAL]: "630 ms", [COPIES]: 4, threshold: 0.1 },
+        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, ttl: 6 },
+        [LOSSY]: { [INTERVAL]: "710 ms", [BEACON]: "337 s" },
+        [CC2420]: { [INTERVAL]: "630 ms", [BEACON]: "337 s", [COPIES]: 4, threshold: "6 Hz" },
       },
     },
   ),
   "neighbours-assumptions": defineAssumptionStudy(
     siteFile("neighbours"),
-    ["seed=neighbours-assumptions-4", ...WITHOUT_OWN_RETRY_RULES],
+    ["seed=neighbours-assumptions-5", ...WITHOUT_OWN_RETRY_RULES],
+    { [OUTAGES]: withDailyOutage(siteFile("neighbours"), 240) },
     {
       "mqtt-sn": {
         Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
         "Fixed guard": { [INTERVAL]: "135 ms", [GUARD]: "135 ms" },
-        "Learnt drift": { [INTERVAL]: "260 ms" },
+        "Learnt drift": { [INTERVAL]: "245 ms" },
         "No learnt phases": { [INTERVAL]: "160 ms" },
         "No wait before a retry": { [INTERVAL]: "355 ms" },
-        [LOSSY]: { [INTERVAL]: "210 ms" },
+        [LOSSY]: { [INTERVAL]: "185 ms" },
         [CC2420]: { [INTERVAL]: "96 ms" },
+        [COLD_START]: { [INTERVAL]: "170 ms", "rpl.start": "cold" },
       },
-      "mqtt-sn-tsch": { Defaults: { [SLOTFRAME]: 37 }, [LOSSY]: { [SLOTFRAME]: 11 }, [CC2420]: { [SLOTFRAME]: 11 } },
+      "mqtt-sn-tsch": {
+        Defaults: { [SLOTFRAME]: 37 },
+        "Capture margin of 3 dB": { [SLOTFRAME]: 31 },
+        [LOSSY]: { [SLOTFRAME]: 11 },
+        [CC2420]: { [SLOTFRAME]: 11 },
+        [COLD_START]: { [SLOTFRAME]: 31, "rpl.start": "cold", [TSCH_START]: "cold" },
+      },
       unicast: {
         Defaults: { [INTERVAL]: "980 ms", [GUARD]: "2 ms" },
         "Fixed guard": { [INTERVAL]: "320 ms", [GUARD]: "320 ms" },
         "Learnt drift": { [INTERVAL]: "1150 ms" },
         "No learnt phases": { [INTERVAL]: "360 ms" },
         "No wait before a retry": { [INTERVAL]: "1020 ms" },
-        [LOSSY]: { [INTERVAL]: "880 ms" },
-        [CC2420]: { [INTERVAL]: "380 ms" },
+        [LOSSY]: { [INTERVAL]: "830 ms" },
+        [CC2420]: { [INTERVAL]: "345 ms" },
       },
       "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" } },
       flood: {
         Defaults: { [INTERVAL]: "1150 ms", [COPIES]: 3, ttl: 3, delta: "10 Hz" },
+        "Capture margin of 3 dB": { [INTERVAL]: "1100 ms" },
         [LOSSY]: { [INTERVAL]: "1100 ms" },
         [CC2420]: { [INTERVAL]: "750 ms", [COPIES]: 5, ttl: 4, delta: "6 Hz" },
       },

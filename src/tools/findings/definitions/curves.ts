@@ -53,6 +53,8 @@ function summariseLatencyCurves(study: Study, site: SiteName) {
 
 const interval = (protocol: string): string => `protocols.${protocol}.radio.listening.interval`;
 const SLOTFRAME = "protocols.mqtt-sn-tsch.radio.listening.schedule.unicastSlotframe";
+/** Each unused cell to the gateway costs its neighbours, so this slotframe grows with the other. */
+const ROOT_SLOTFRAME = "protocols.mqtt-sn-tsch.radio.listening.schedule.rootSlotframe";
 /** A lost lock costs more at a longer interval, so the guard time grows with it. */
 const GUARD = "protocols.flood.phase.guard";
 
@@ -104,19 +106,21 @@ export const LOAD_STUDIES = Object.keys(LOAD_LABELS) as readonly LoadStudy[];
 export const CURVE_STUDIES = {
   "deep-latency": defineLatencyStudy("deep", ["mqtt-sn", "mqtt-sn-tsch", "flood"], {
     [interval("mqtt-sn")]: ["100 ms", "355 ms", "630 ms", "1.25 s", "1.6 s", "2 s"],
-    [SLOTFRAME]: [17, 73, 199, 397],
     together: {
+      [SLOTFRAME]: [17, 73, 199, 397],
+      [ROOT_SLOTFRAME]: [7, 19, 43, 97],
       [interval("flood")]: ["80 ms", "300 ms", "900 ms", "1.8 s"],
       [GUARD]: ["2 ms", "2 ms", "5 ms", "10 ms"],
     },
   }),
   "neighbours-latency": defineLatencyStudy("neighbours", ["mqtt-sn", "mqtt-sn-tsch", "flood", "unicast"], {
     [interval("mqtt-sn")]: ["90 ms", "355 ms", "800 ms", "1.12 s", "1.6 s", "2.5 s"],
-    [SLOTFRAME]: [7, 17, 37, 127, 251, 349],
     [interval("unicast")]: ["224 ms", "450 ms", "950 ms", "2 s", "4 s"],
     together: {
-      [interval("flood")]: ["315 ms", "1.1 s", "1.8 s", "2.5 s"],
-      [GUARD]: ["5 ms", "5 ms", "10 ms", "10 ms"],
+      [SLOTFRAME]: [7, 17, 37, 127, 251, 349],
+      [ROOT_SLOTFRAME]: [5, 11, 19, 43, 97, 97],
+      [interval("flood")]: ["315 ms", "630 ms", "1.1 s", "1.4 s", "1.8 s", "2.5 s"],
+      [GUARD]: ["5 ms", "5 ms", "5 ms", "10 ms", "10 ms", "10 ms"],
     },
   }),
   filtering: defineSamplingStudy(),

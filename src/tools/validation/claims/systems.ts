@@ -116,7 +116,7 @@ const vectorsAndHardware: readonly System[] = [
   {
     number: 21,
     name: "Distributed training on the edge",
-    note: "The document calls it research, and describes no way to do it.",
+    note: "The document calls it research.",
   },
   { number: 22, name: "Semantic efficiency for training", note: "The document calls it speculation." },
   {

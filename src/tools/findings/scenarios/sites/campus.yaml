@@ -42,7 +42,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn:
@@ -58,7 +58,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   flood:
@@ -74,7 +74,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   full-stack:
@@ -92,7 +92,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
 repeat: { seeds: 3 }

@@ -43,7 +43,14 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 61, broadcastSlotframe: 2459, rootRule: true },
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 59,
+                broadcastSlotframe: 2459,
+                rootRule: true,
+                rootSlotframe: 19,
+              },
           },
       }
     rpl:
@@ -53,7 +60,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn:
@@ -76,7 +83,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn-tsch:
@@ -94,7 +101,14 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 73, broadcastSlotframe: 2459, rootRule: true },
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 73,
+                broadcastSlotframe: 2459,
+                rootRule: true,
+                rootSlotframe: 19,
+              },
           },
       }
     rpl:
@@ -104,7 +118,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   tree-tsch:
@@ -122,7 +136,14 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 67, broadcastSlotframe: 2459, rootRule: true },
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 67,
+                broadcastSlotframe: 2459,
+                rootRule: true,
+                rootSlotframe: 19,
+              },
           },
       }
     rpl:
@@ -132,7 +153,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   flood:

@@ -1,6 +1,6 @@
 # These settings were improved by hand. None was chosen on the seeds of this file.
 title: Neighbours in a grid share their readings
-seed: confirm-grid-5
+seed: confirm-grid-7
 duration: 10 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 36 m } }
@@ -30,7 +30,7 @@ protocols:
     payload: binary
     retryAfter: 2 min
     delta: 10 Hz
-    radio: { retries: 15, listening: { interval: 850 ms, guard: 2 ms, retryWait: none } }
+    radio: { retries: 15, listening: { interval: 800 ms, guard: 2 ms, retryWait: none } }
     rpl:
       {
         minInterval: 32768 ms,
@@ -38,7 +38,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn-tsch:
@@ -60,10 +60,10 @@ protocols:
             schedule:
               {
                 beaconSlotframe: 6397,
-                unicastSlotframe: 281,
-                broadcastSlotframe: 9839,
+                unicastSlotframe: 257,
+                broadcastSlotframe: 2459,
                 rootRule: true,
-                rootSlotframe: 3,
+                rootSlotframe: 43,
               },
           },
       }
@@ -74,7 +74,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   flood:
@@ -84,7 +84,7 @@ protocols:
     ttl: 4
     forward: { kind: counter, threshold: 2, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { listening: { interval: 1.2 s, phase: steered } }
+    radio: { listening: { interval: 1.15 s, phase: steered } }
   unicast:
     from: ../../../../../scenarios/own/unicast-gossip.ts
     delta: 10 Hz

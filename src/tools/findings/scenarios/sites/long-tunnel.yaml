@@ -39,7 +39,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn-tsch:
@@ -58,7 +58,14 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 37, broadcastSlotframe: 2459, rootRule: true },
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 37,
+                broadcastSlotframe: 2459,
+                rootRule: true,
+                rootSlotframe: 19,
+              },
           },
       }
     rpl:
@@ -68,7 +75,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   full-stack:

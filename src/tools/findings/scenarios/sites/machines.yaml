@@ -42,7 +42,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-tsch:
@@ -67,10 +67,10 @@ protocols:
             schedule:
               {
                 beaconSlotframe: 6397,
-                unicastSlotframe: 103,
-                broadcastSlotframe: 9839,
+                unicastSlotframe: 97,
+                broadcastSlotframe: 2459,
                 rootRule: true,
-                rootSlotframe: 3,
+                rootSlotframe: 17,
               },
           },
       }
@@ -81,7 +81,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn:
@@ -99,7 +99,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn-tsch:
@@ -121,10 +121,10 @@ protocols:
             schedule:
               {
                 beaconSlotframe: 6397,
-                unicastSlotframe: 139,
-                broadcastSlotframe: 9839,
+                unicastSlotframe: 127,
+                broadcastSlotframe: 2459,
                 rootRule: true,
-                rootSlotframe: 3,
+                rootSlotframe: 17,
               },
           },
       }
@@ -135,7 +135,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   flood:

@@ -45,7 +45,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: of0,
       }
   mqtt-sn:
@@ -62,7 +62,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: of0,
       }
   mqtt-tsch:
@@ -83,7 +83,7 @@ protocols:
         beaconInterval: 4 min
         keepAlive: 5 min
         schedule:
-          { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 9839, rootRule: true, rootSlotframe: 17 }
+          { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 23 }
     rpl:
       {
         minInterval: 32768 ms,
@@ -91,7 +91,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: of0,
       }
   mqtt-sn-tsch:
@@ -108,7 +108,7 @@ protocols:
         beaconInterval: 4 min
         keepAlive: 5 min
         schedule:
-          { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 9839, rootRule: true, rootSlotframe: 23 }
+          { beaconSlotframe: 6397, unicastSlotframe: 293, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 31 }
     rpl:
       {
         minInterval: 32768 ms,
@@ -116,7 +116,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: of0,
       }
   flood:

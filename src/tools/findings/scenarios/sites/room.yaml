@@ -38,7 +38,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn-tsch:
@@ -57,7 +57,14 @@ protocols:
             receiveWindow: 1 ms,
             beaconInterval: 1 min,
             keepAlive: 2 min,
-            schedule: { beaconSlotframe: 6397, unicastSlotframe: 59, broadcastSlotframe: 2459, rootRule: true },
+            schedule:
+              {
+                beaconSlotframe: 6397,
+                unicastSlotframe: 59,
+                broadcastSlotframe: 2459,
+                rootRule: true,
+                rootSlotframe: 17,
+              },
           },
       }
     rpl:
@@ -67,7 +74,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   full-stack:

@@ -40,7 +40,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-tsch:
@@ -65,10 +65,10 @@ protocols:
             schedule:
               {
                 beaconSlotframe: 6397,
-                unicastSlotframe: 131,
-                broadcastSlotframe: 9839,
+                unicastSlotframe: 127,
+                broadcastSlotframe: 2459,
                 rootRule: true,
-                rootSlotframe: 3,
+                rootSlotframe: 17,
               },
           },
       }
@@ -79,7 +79,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn:
@@ -97,7 +97,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   mqtt-sn-tsch:
@@ -120,9 +120,9 @@ protocols:
               {
                 beaconSlotframe: 6397,
                 unicastSlotframe: 139,
-                broadcastSlotframe: 9839,
+                broadcastSlotframe: 2459,
                 rootRule: true,
-                rootSlotframe: 3,
+                rootSlotframe: 31,
               },
           },
       }
@@ -133,7 +133,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: mrhof,
       }
   flood:

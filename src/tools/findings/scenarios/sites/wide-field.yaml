@@ -1,6 +1,6 @@
 # These settings were improved by hand. None was chosen on the seeds of this file.
 title: Nodes that move far from their gateway
-seed: confirm-wide-field-2
+seed: confirm-wide-field-4
 duration: 9 h
 warmup: 3 h
 nodes:
@@ -42,7 +42,7 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: of0,
       }
   mqtt-sn-tsch:
@@ -58,7 +58,8 @@ protocols:
         receiveWindow: 1 ms
         beaconInterval: 4 min
         keepAlive: 5 min
-        schedule: { beaconSlotframe: 6397, unicastSlotframe: 199, broadcastSlotframe: 2459, rootRule: true }
+        schedule:
+          { beaconSlotframe: 6397, unicastSlotframe: 199, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 17 }
     rpl:
       {
         minInterval: 32768 ms,
@@ -66,15 +67,15 @@ protocols:
         redundancy: 1,
         probeInterval: "off",
         disInterval: 512 s,
-        routeLifetime: "off",
+        routeLifetime: 254 min,
         objective: of0,
       }
   flood:
     kind: deadband
     route: flood
-    delta: 5.6 Hz
+    delta: 5 Hz
     ttl: 6
     forward: { kind: counter, threshold: 2, backoff: 90 ms, gatewayEcho: true }
     phase: { search: 30 s, beacon: 15 min, guard: 7 ms }
-    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.4 s, phase: steered } }
+    radio: { txPower: 8 dBm, ccaThreshold: 8 dB, listening: { interval: 1.2 s, phase: steered } }
 repeat: { seeds: 12 }

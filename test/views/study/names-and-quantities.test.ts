@@ -74,6 +74,12 @@ describe("settings", () => {
     expect(new SettingNames({ axes: twins, arms: [] }).name("b.link.delay")).toBe("b link delay");
   });
 
+  it("keep the list to which an index belongs", () => {
+    const paths = ["faults.0.at", "nodes.groups.1.txPower"];
+    const indexed = new SettingNames({ axes: paths.map((path) => factor(path, [1])), arms: [] });
+    expect(paths.map((path) => indexed.name(path))).toEqual(["faults[0] at", "groups[1] tx power"]);
+  });
+
   it("are listed with their values", () => {
     expect(names.list({ "radio.listening.interval": "125 ms", "nodes.count": null })).toBe(
       "listening interval 125 ms, number of nodes default",

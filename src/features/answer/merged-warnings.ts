@@ -52,9 +52,10 @@ export function mergeByCause(
     )
       return alike;
     leftOut.push(...alike.filter((diagnostic) => isGeneral || withoutScope(diagnostic).text !== text));
-    const { protocols, places } = nameRows(study, rows, alike);
     const statement = isGeneral ? stateCause(lead, alike) : text;
-    const values = { ...countRuns(alike), isExample: !isGeneral && lead.values.isExample === true };
+    const covered = isGeneral ? withEqualCause(study, alike, statement) : alike;
+    const { protocols, places } = nameRows(study, rows, covered);
+    const values = { ...countRuns(covered), isExample: !isGeneral && lead.values.isExample === true };
     const where = [places, lead.values.condition].filter(Boolean).join(" and ");
     const line = withScope(protocols ? `${protocols}: ${statement}` : statement, where, values);
     return { ...lead, protocol: null, text: line };
@@ -81,6 +82,19 @@ function joinEqualStatements(study: Study, groups: readonly Diagnostic[][]): Dia
     return quotesOneRow(study, lead, alike) ? `${stateCause(lead, alike)} ${lead.values.condition}` : alike;
   });
   return Array.from(byStatement.values(), (equal) => equal.flat());
+}
+
+/** A statement without figures also holds for rows whose own warnings the summary leaves out, so it must name them too. */
+function withEqualCause({ diagnostics = [] }: Study, alike: readonly Diagnostic[], statement: string): Diagnostic[] {
+  const equal = diagnostics.filter(
+    (other) =>
+      alike.some(
+        ({ protocol, values }) => protocol === other.protocol && values.condition === other.values.condition,
+      ) &&
+      other.level === "warning" &&
+      stateCause(other, [other]) === statement,
+  );
+  return [...new Set([...alike, ...equal])];
 }
 
 /** The warning that stands for its group. The longest warm-up serves all rows. Of other warnings, one about the whole site goes first. */

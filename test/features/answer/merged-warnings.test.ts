@@ -9,7 +9,10 @@ const TOPOLOGIES = { line: "{kind: line}", ring: "{kind: ring}" };
 const SEEDS = ["1", "2"];
 
 /** Merges the warnings of a sweep of two protocols and two topologies, given those of each run. */
-function merge(warn: (protocol: string, topology: string, seed: string) => Diagnostic | false) {
+function merge(
+  warn: (protocol: string, topology: string, seed: string) => Diagnostic | false,
+  isSummarised = (_: Diagnostic) => true,
+) {
   const tally = new DiagnosticTally();
   const arms = Object.entries(TOPOLOGIES).flatMap(([place, topology], cell) =>
     ["alpha", "beta"].map((protocol) => {
@@ -22,7 +25,7 @@ function merge(warn: (protocol: string, topology: string, seed: string) => Diagn
   const axes = [{ paths: ["topology"], steps: Object.values(TOPOLOGIES).map((one) => [one]) }];
   const header = { arms, axes, seeds: SEEDS, warnings: [], protocolTitles: { alpha: "Alpha", beta: "Beta" } };
   const study = withDiagnostics(header as unknown as Study, tally);
-  const { merged, leftOut } = mergeByCause(study, study.arms, study.diagnostics!);
+  const { merged, leftOut } = mergeByCause(study, study.arms, study.diagnostics!.filter(isSummarised));
   return { lines: merged.map(({ text }) => text), details: leftOut.map(({ text }) => text).join(" ") };
 }
 
@@ -63,6 +66,19 @@ describe("a merged warning", () => {
     }));
     expect(lines).toHaveLength(1);
     expect(new Set(details.match(/\d{3}/g))).toEqual(new Set(["100", "200"]));
+  });
+
+  it("does not confine a cause to the summarised rows if the others have it too", () => {
+    const linesWith = (onLine: boolean) =>
+      merge(
+        (_, place, seed) =>
+          place === "ring"
+            ? diagnose("unreachable-nodes", `${seed} nodes are cut off.`, { values: { cause: "ring" } })
+            : onLine && diagnose("unreachable-nodes", "9 nodes are cut off.", { values: { cause: "line" } }),
+        ({ values }) => values.cause === "ring",
+      ).lines;
+    expect(linesWith(false)).toEqual([expect.stringContaining("ring")]);
+    expect(linesWith(true)).toEqual([expect.not.stringContaining("ring")]);
   });
 
   it("keeps different causes apart", () => {

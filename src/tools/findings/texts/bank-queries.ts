@@ -53,7 +53,8 @@ function readTopics(file: string): readonly TextGroup[] {
 
 /** Builds the scenario's own encoders for the texts of its log. */
 function openEncoders(scenarioFile: string) {
-  const { scenario, text } = loadScenario(scenarioFile);
+  // The file names its radios only in its sweep, and the encoders depend on none.
+  const { scenario, text } = loadScenario(scenarioFile, { set: ["radio.listening=sleepy-leaf"] });
   const { encoding } = buildWorld(scenario, text);
   return mapFilters(ENCODERS, (name) => {
     const settings = scenario.settings.protocols[name].encoder as { kind: "minilm" };

@@ -249,7 +249,8 @@ describe("validate", () => {
     expect({ ...ended, stdout: withoutDerived(ended.stdout) }).toEqual({
       code: 0,
       stdout: `${file} can be run.\nA sweep has 2 combinations of settings and 1 seed: 2 runs.\n`,
-      stderr: "A single run ignores sweep in the scenario.\n",
+      // A busy machine adds that the sweep's time is not known.
+      stderr: expect.stringMatching(/^A single run ignores sweep in the scenario\.\n(The time of a sweep .*\n)?$/),
     });
   });
 
@@ -277,6 +278,21 @@ describe("validate", () => {
     const { code, stdout, stderr } = await called("validate", file, "--set", "sweep={nodes.count: 5..3}");
     expect([code, withoutDerived(stdout)]).toEqual([0, `${file} can be run.\n`]);
     expect(stderr).toContain("Warning: a sweep cannot start. --set sweep={nodes.count: 5..3} sweep.nodes.count: found");
+  });
+
+  it("accepts a file whose open question only its sweep answers", async () => {
+    const open = ["--set", "radio=ieee802154", "--set", "battery=cr2032", "--set", "protocols=[mqtt-sn]"];
+    const site = ["--set", "topology=null", "--set", "nodes={count: 2, placement: {kind: line, spacing: 5 m}}"];
+    const validated = async (sweep: string) =>
+      JSON.parse((await called("validate", file, "--json", ...open, ...site, "--set", `sweep=${sweep}`)).stdout);
+    expect(await validated("{radio.listening: [sleepy-leaf, tsch]}")).toMatchObject({
+      valid: true,
+      study: { combinations: 2 },
+    });
+    expect(await validated("{nodes.count: [2, 3]}")).toMatchObject({
+      valid: false,
+      problems: [{ path: "radio.listening" }],
+    });
   });
 
   it("--json prints all problems as one document", async () => {

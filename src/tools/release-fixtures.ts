@@ -55,7 +55,11 @@ const archive = join(releases, `${version}.zip`);
 
 function writeFixture(cwd: string, { name, command, flags = [] }: Fixture): void {
   const resonance = (...words: string[]) =>
-    execFileSync(process.execPath, [join(checkout, "src/cli/resonance.mjs"), ...words], { cwd, stdio: "pipe" });
+    execFileSync(process.execPath, [join(checkout, "src/cli/resonance.mjs"), ...words], {
+      cwd,
+      stdio: "pipe",
+      encoding: "utf8",
+    });
   if (command === "train") resonance("train", `${name}.yaml`);
   if (command === "run") resonance("run", `${name}.yaml`, ...flags, "--trace", "--out", `out/runs/${name}`);
   if (command === "sweep") {

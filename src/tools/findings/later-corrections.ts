@@ -22,7 +22,7 @@ export function renderLaterCorrections(stale: readonly Stale[], changes = SOURCE
     return names.length === 0 ? [] : [[changeText(change), listNames(names)]];
   });
   if (rows.length === 0) return undefined;
-  const revised = stale.flatMap(({ name, cause }) => (cause === "scenario" ? name : []));
+  const revised = [...new Set(stale.flatMap(({ name, cause }) => (cause === "scenario" ? name : [])))];
   if (revised.length > 0)
     rows.push([
       "The scenario or its input files were revised. To repeat a study, use the version that measured it.",

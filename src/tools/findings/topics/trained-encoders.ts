@@ -79,7 +79,7 @@ An encoder computes on every window in order to send fewer messages, so it loses
     limits: [
       `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${formatShare(skabRecall)} of the windows of its hardest state.`,
       "The results come from the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
-      "On HAPT, the vectors' lead over features is within the [scatter of the search](../guides/tuning.md#how-far-to-trust-it) that tuned them.",
+      "On HAPT, neither vectors nor features lead: they differ by less than the [scatter of the search](../guides/tuning.md#how-far-to-trust-it) that tuned them.",
       "SKAB's encoder has float weights, which we chose after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training). That favours the encoder.",
     ],
     credits:
@@ -89,10 +89,12 @@ An encoder computes on every window in order to send fewer messages, so it loses
       "all reach the required accuracy": MAIN_CASES.flatMap((name) => groupsOf(results, name)).every(({ protocols }) =>
         Object.values(protocols).every(({ state }) => state === "counts"),
       ),
-      "vectors gain where messages are costly or frequent": (["bearings-lora", "hapt", "skab"] as const)
+      "vectors gain where messages are costly or frequent": (["bearings-lora", "skab"] as const)
         .flatMap(vectors)
         .every((gain) => gain > 1),
-      "on HAPT, their lead is within the search's scatter": vectors("hapt").every((gain) => gain < 1 + SEARCH_SCATTER),
+      "on HAPT, they differ from features by less than the search's scatter": vectors("hapt").every(
+        (gain) => Math.max(gain, 1 / gain) < 1 + SEARCH_SCATTER,
+      ),
       "they lose where messages are cheap and rare": (["bearings", "bearings-ble"] as const)
         .flatMap(vectors)
         .every((gain) => gain < 1 / TIE_FACTOR),

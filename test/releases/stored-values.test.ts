@@ -40,6 +40,7 @@ it("the fixtures of each release have rows in all the tables of that release", (
     "0.14.0": 19,
     "0.15.0": 19,
     "0.16.0": 19,
+    "0.17.0": 19,
   });
 });
 
@@ -101,6 +102,7 @@ const DISTILLED_VECTORS = {
   "0.14.0": "0a9268e9ee365ce6b401c20142e6322317f177e2d43c97911ac8073391ff36c4",
   "0.15.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
   "0.16.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
+  "0.17.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
 };
 const DISTILLED_RUNS = RUNS.filter(({ name }) => name === "runs/distilled");
 

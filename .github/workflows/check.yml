@@ -18,7 +18,7 @@ jobs:
     runs-on: ubuntu-latest
     # The script installs Debian's packages. Ubuntu offers Chromium only as a snap.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init
     timeout-minutes: 120
     steps:
@@ -32,7 +32,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       # This is the manual's command. It downloads TensorFlow's C library.
       - run: npm install --save-dev @tensorflow/tfjs-node@4.22.0
@@ -49,6 +49,6 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci && npm start
       - run: npm ci && npm test

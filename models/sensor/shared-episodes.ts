@@ -62,7 +62,7 @@ export function resolveOverlaps(episodes: readonly LocatedEpisode[]): Episodes {
   episodes.forEach((episode, i) => {
     const nextUs = episodes[i + 1]?.startUs ?? Number.POSITIVE_INFINITY;
     begun.push(episode);
-    for (let atUs = episode.startUs; atUs < nextUs && begun.length > 0; ) {
+    for (let atUs = episode.startUs; atUs < nextUs && begun.length > 0;) {
       const { endUs, offset } = begun.at(-1)!;
       if (endUs <= nextUs) begun.pop();
       if (endUs <= atUs) continue;

@@ -9,7 +9,7 @@ test("no small network with random faults breaks a property", { timeout: 120_000
   expect([...neverTrue, ...neverDecided]).toEqual([]);
 });
 
-test("the majority elects a leader while a minority is cut off", { timeout: 120_000 }, () => {
+test("the majority elects a leader while a minority is cut off", { timeout: 120_000 }, async () => {
   const minority = fc.subarray(["node-1", "node-2", "node-3", "node-4", "node-5"], { minLength: 1, maxLength: 2 });
   const elects = fc.property(minority, fc.nat(60), fc.noShrink(fc.nat()), (who, atS, seed) => {
     const faults = JSON.stringify([{ kind: "partition", who, at: `${atS} s` }]);
@@ -20,5 +20,5 @@ test("the majority elects a leader while a minority is cut off", { timeout: 120_
       "a majority has a leader": "met",
     });
   });
-  fc.assert(elects, { numRuns: 20, seed: 1 });
+  await fc.assert(elects, { numRuns: 20, seed: 1 });
 });

@@ -23,13 +23,7 @@ export interface Network {
 
 /** Why the network layer dropped something. Each is a counter that `NETWORK_COUNTERS` describes. */
 export type NetworkDrop =
-  | "too-long"
-  | "not-routed"
-  | "packet-not-routed"
-  | "hop-limit"
-  | "not-reassembled"
-  | "powered-off"
-  | "session-lost";
+  "too-long" | "not-routed" | "packet-not-routed" | "hop-limit" | "not-reassembled" | "powered-off" | "session-lost";
 
 /** Callbacks from the network layer to the nodes. */
 export interface NetworkListener {

@@ -96,7 +96,7 @@ export class PacketLabels {
 /** Names the writes in a new segment, and removes those that it completes. */
 function takeContentName({ writes }: SentStream, segment: Segment): string {
   const counts = new Map<string, number>();
-  for (let left = segment.payload.length; left > 0 && writes.length > 0; ) {
+  for (let left = segment.payload.length; left > 0 && writes.length > 0;) {
     const { name = "TCP data", bytes } = writes[0];
     const taken = Math.min(left, bytes);
     if (taken > 0) counts.set(name, (counts.get(name) ?? 0) + 1);

@@ -2,12 +2,9 @@
  * Locates the bundle and checks whether it is up to date. The launcher and the library prefer it to the sources, because it starts in
  * about half the time and simulates faster. Uses only syntax that old versions of Node parse.
  */
-// biome-ignore-start lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
-import { existsSync, readdirSync, readFileSync, statSync } from "fs";
-import { join, sep } from "path";
-import { fileURLToPath } from "url";
-
-// biome-ignore-end lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join, sep } from "node:path";
+import { fileURLToPath } from "node:url";
 
 /** The package's folder, whether this runs from the sources or from the bundle. */
 export const PACKAGE_ROOT = fileURLToPath(new URL("../..", import.meta.url));

@@ -18,5 +18,4 @@ export type Struct<Fields extends { readonly [name: string]: Any }> = Schema<{
   readonly [name in keyof Fields]: Fields[name]["Type"];
 }>;
 export type Result<Success, Failure> =
-  | { readonly _tag: "Success"; readonly success: Success }
-  | { readonly _tag: "Failure"; readonly failure: Failure };
+  { readonly _tag: "Success"; readonly success: Success } | { readonly _tag: "Failure"; readonly failure: Failure };

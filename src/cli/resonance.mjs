@@ -1,21 +1,17 @@
 #!/usr/bin/env node
 /**
  * Starts the CLI from the bundle, or from source if the bundle is stale. Uses only syntax that old versions of Node parse, so that
- * they can hand over to a newer Node, or print a clear message.
+ * they can print a clear message.
  */
-// biome-ignore-all lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
-import { readFileSync, realpathSync } from "fs";
-import module from "module";
-import { fileURLToPath } from "url";
+import { readFileSync } from "node:fs";
+import module from "node:module";
+import { fileURLToPath } from "node:url";
 
 import { bundledOrSource, NOT_BUILT } from "../bundle/bundled.mjs";
 import { complaintOfOldNode } from "../bundle/old-node.mjs";
 
 /** From sysexits.h. */
 const EX_SOFTWARE = 70;
-
-/** In this environment variable, a launcher tells its process id to the Node that it restarts. */
-const LAUNCHER_VARIABLE = "RESONANCE_LAUNCHER";
 
 const versionError = complaintOfOldNode("resonance");
 
@@ -29,50 +25,8 @@ function fail(message) {
   process.exitCode = EX_SOFTWARE;
 }
 
-/** Repeats the command line with a newer Node, and ends as it does. */
-async function restartWithOwnNode() {
-  const { provideOwnNode } = await import("../bundle/own-node.mjs");
-  const node = provideOwnNode(isInstalled);
-  if (node === undefined || node === realpathSync(process.execPath)) return fail(versionError);
-  const { spawn } = await import("child_process");
-  const { isatty } = await import("tty");
-  // A terminal sends Ctrl-C to both processes.
-  const isTerminal = [0, 1, 2].some(isatty);
-  // Old versions of Node abort if they exit normally after their terminal has closed.
-  let hangUp = null;
-  process.on("SIGHUP", (signal) => (hangUp = signal));
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
-    process.on(signal, () => (signal === "SIGINT" && isTerminal) || child.kill(signal));
-  const env = Object.assign({}, process.env, { [LAUNCHER_VARIABLE]: String(process.pid) });
-  const child = spawn(node, [...process.execArgv, ...process.argv.slice(1)], { stdio: "inherit", env });
-  child.on("error", (error) => fail(`${versionError} Its own Node did not start: ${error.message}.`));
-  child.on("exit", (code, childSignal) => {
-    const signal = childSignal || hangUp;
-    if (signal === null) process.exit(code);
-    process.removeAllListeners(signal).kill(process.pid, signal);
-  });
-}
-
-/** A launcher cannot pass on SIGKILL. A thread watches for its end, since the main one may be simulating. */
-async function endWithLauncher() {
-  const launcher = Number(process.env[LAUNCHER_VARIABLE]);
-  delete process.env[LAUNCHER_VARIABLE];
-  if (!launcher) return;
-  const { Worker } = await import("worker_threads");
-  const watch = `const timer = setInterval(() => {
-    if (process.ppid === ${launcher}) return;
-    clearInterval(timer);
-    process.kill(process.pid, "SIGTERM");
-  }, 250);`;
-  new Worker(watch, { eval: true, execArgv: [] }).unref();
-}
-
 if (versionError !== undefined) {
-  restartWithOwnNode().catch((error) => {
-    const remedy =
-      "Install a newer Node, or repeat the command where npm reaches its registry and RESONANCE_CACHE names a writable folder.";
-    fail(`${versionError} Its own Node could not be installed: ${error.message}. ${remedy}`);
-  });
+  fail(versionError);
 } else if (process.argv.length === 3 && process.argv[2] === "--version") {
   // A shortcut: the full CLI takes ten times as long to load. It handles --version in any other position.
   console.log(`resonance ${JSON.parse(readFileSync(MANIFEST, "utf8")).version}`);
@@ -83,7 +37,6 @@ if (versionError !== undefined) {
   if (directory !== undefined) process.env.NODE_COMPILE_CACHE = directory; // for threads
   const load = (name) => import(bundledOrSource(`src/cli/${name}.ts`));
   const start = async () => {
-    await endWithLauncher();
     (await load("early-thread")).beginThreadFor(process.argv.slice(2));
     await load("main");
   };

@@ -97,7 +97,7 @@ function writeFile(descriptor: number, text: string | Uint8Array): Effect.Effect
   return attemptSync(() => {
     const bytes = Buffer.from(text);
     resultStream.writes++;
-    for (let from = 0; from < bytes.length; ) from += writeSync(descriptor, bytes, from);
+    for (let from = 0; from < bytes.length;) from += writeSync(descriptor, bytes, from);
   }, notWritten);
 }
 

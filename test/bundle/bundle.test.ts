@@ -121,7 +121,7 @@ describe("the entry point", () => {
 
   it("is built by npx only if there is no bundle", () => {
     const prepare = join(home, "src/bundle/prepare.mjs");
-    for (const name of ["prepare", "old-node", "own-node", "user-cache"])
+    for (const name of ["prepare", "old-node"])
       cpSync(join(root, `src/bundle/${name}.mjs`), join(home, `src/bundle/${name}.mjs`));
     write(home, "src/bundle/make.ts", "process.exitCode = 7;");
     const builds = (command: string) =>

@@ -1,5 +1,5 @@
 // Runs are synthetic: each step advances the progress by an equal fraction, and the clock starts at 1000 ms.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EtaEstimator } from "../../src/cli/progress.ts";
 
@@ -31,8 +31,8 @@ const estimated = (phases: readonly Phase[]) => estimateSteps(phases, (estimator
 const stepMs = fc.integer({ min: 20, max: 5000 });
 
 describe("the estimate of the remaining time", () => {
-  it("is exact at a constant rate, and appears once the rate is established", () => {
-    fc.assert(
+  it("is exact at a constant rate, and appears once the rate is established", async () => {
+    await fc.assert(
       fc.property(stepMs, (stepMs) => {
         for (const { passedMs, leftMs, trueMs } of estimated([{ steps: 200, stepMs }])) {
           if (leftMs !== undefined) expect(Math.abs(leftMs - trueMs)).toBeLessThan(1);
@@ -45,12 +45,12 @@ describe("the estimate of the remaining time", () => {
     );
   });
 
-  it("is at most 25 % too long after a slow start, unlike an estimate from the overall mean rate", () => {
+  it("is at most 25 % too long after a slow start, unlike an estimate from the overall mean rate", async () => {
     const slow = fc.record({
       steps: fc.integer({ min: 1, max: 3 }),
       stepMs: fc.integer({ min: 10_000, max: 100_000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(slow, fc.integer({ min: 20, max: 200 }), (beginning, stepMs) => {
         const phases = [beginning, { steps: 1000, stepMs }];
         const wrong = estimated(phases).filter(({ leftMs, trueMs }) => leftMs !== undefined && leftMs > 1.25 * trueMs);

@@ -25,10 +25,8 @@ const configuration = (name: string, args: readonly string[], node = currentNode
   environment,
 });
 
-/** Paths at which this folder's packages install the other supported Node.js versions, the oldest first. */
-export const OTHER_NODES = ["znode22", "znode26"].map((name) =>
-  join(import.meta.dirname, "node_modules", name, "bin", "node"),
-);
+/** The path at which this folder's package installs the oldest supported Node.js. */
+export const OLDEST_NODE = join(import.meta.dirname, "node_modules/oldest-node/bin/node");
 
 /** Returns the configurations that are available on this machine. */
 export function configurations(): readonly Configuration[] {
@@ -43,9 +41,11 @@ export function configurations(): readonly Configuration[] {
     ...(process.platform === "linux"
       ? [configuration("without fused multiply-add", [], currentNode, WITHOUT_FMA)]
       : []),
-    ...OTHER_NODES.filter(existsSync).flatMap((node) => [
-      configuration("another Node", [], node),
-      configuration("another Node without fused multiply-add, reversed", ["reverse"], node, WITHOUT_FMA),
-    ]),
+    ...[OLDEST_NODE]
+      .filter(existsSync)
+      .flatMap((node) => [
+        configuration("the oldest Node", [], node),
+        configuration("the oldest Node without fused multiply-add, reversed", ["reverse"], node, WITHOUT_FMA),
+      ]),
   ];
 }

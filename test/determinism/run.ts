@@ -1,6 +1,6 @@
 /**
  * `npm run test:determinism`: repeats the short pinned runs in every configuration and compares the digests with the pinned ones.
- * Exits with code 1 if a digest differs or a supported Node.js version is not installed.
+ * Exits with code 1 if a digest differs or the oldest supported Node.js version is not installed.
  */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
@@ -11,7 +11,7 @@ import { BUNDLE, isToRun } from "../../src/bundle/bundled.mjs";
 import { makeProgram } from "../../src/bundle/program.ts";
 import { DIGESTS } from "../run/digests.ts";
 import { VECTORS_DIGEST } from "../support/vectors-digest.ts";
-import { type Configuration, configurations, OTHER_NODES } from "./configurations.ts";
+import { type Configuration, configurations, OLDEST_NODE } from "./configurations.ts";
 import { differencesFrom, type Pass } from "./differences.ts";
 import { SHORT_RUNS } from "./pinned-runs.ts";
 
@@ -43,7 +43,7 @@ const drainQueue = async () => {
 await Promise.all(Array.from({ length: Math.min(queue.length, availableParallelism()) }, drainQueue));
 
 const failed = results.filter((same) => !same).length;
-const absent = OTHER_NODES.filter((node) => !existsSync(node));
+const absent = [OLDEST_NODE].filter((node) => !existsSync(node));
 for (const node of absent) console.log(`not run: ${node} is not installed`);
 console.log(`${results.length - failed} passed, ${failed + absent.length} failed`);
 process.exitCode = failed === 0 && absent.length === 0 ? 0 : 1;

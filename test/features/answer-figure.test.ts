@@ -1,5 +1,5 @@
 /** The figure beside a conclusion: its kind, its agreement with the summary table, and its colours. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Measured, orderedTables } from "../../reports/answer/answer.ts";
 import { columnTitle } from "../../reports/answer/cell-text.ts";
@@ -95,7 +95,7 @@ describe("the answer's figure", () => {
 
   it("survives missing runs and extreme values", async () => {
     const energies = fc.array(fc.constantFrom(undefined, 0, 1e-9, 5, Number.POSITIVE_INFINITY), { minLength: 1 });
-    const property = fc.asyncProperty(fc.constantFrom(...Object.values(STUDIES)), energies, async (study, values) => {
+    const property = fc.property(fc.constantFrom(...Object.values(STUDIES)), energies, async (study, values) => {
       const arms = study.arms.map((arm, i) => {
         const energyJ = values[i % values.length];
         return { ...arm, worlds: arm.worlds.map((run) => (energyJ === undefined ? undefined : { ...run!, energyJ })) };

@@ -7,7 +7,7 @@ const kept: unknown[] = [];
 export const TARGETS: Targets = {
   throws: target((bytes) => JSON.parse(bytes.toString())),
   slow: target(() => {
-    for (const start = process.threadCpuUsage(); process.threadCpuUsage(start).user < 20_000; );
+    for (const start = process.threadCpuUsage(); process.threadCpuUsage(start).user < 20_000;);
   }),
   allocates: target(() => kept.push(new ArrayBuffer(400e6))),
   hangs: target(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)),

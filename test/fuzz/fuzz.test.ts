@@ -1,5 +1,5 @@
 import { randomInt } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseQuality } from "../../models/data/site/link-quality.ts";
 import { parseDecimal } from "../../models/data/table/number.ts";

@@ -20,7 +20,7 @@ describe.runIf(process.platform !== "win32" && existsSync("/bin/bash"))(".ci/run
     const stubs = {
       "apt-get": `echo apt-get >> "$STUBS/calls"; ${aptGet}`,
       sudo: '"$@"',
-      npx: 'cat "$STUBS/missing"',
+      node: 'cat "$STUBS/missing"',
       npm: `[ ! -L "$TMPDIR" ] || echo "linked: $*"
         echo "$*" >> "$STUBS/calls"
         [ "$*" != "$FAILS" ] || { echo "a failed test" >> "$RESONANCE_TEST_FAILURES"; exit 1; }`,

@@ -138,7 +138,6 @@ describe("files", () => {
     "src/bundle/prepare.mjs",
     "src/tools/validation/main.ts",
     "vitest.config.ts",
-    "test/node-version.ts",
     "test/support/skip-notice.ts",
     "src/tools/missing-packages.ts",
     "src/tools/test-costs.ts",

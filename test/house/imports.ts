@@ -199,7 +199,7 @@ export function circular(files: ReadonlyMap<string, string>): readonly string[] 
     }),
   );
   // A file is in no cycle if it imports none of the remaining files, or none of them imports it.
-  for (let before = -1; before !== imports.size; ) {
+  for (let before = -1; before !== imports.size;) {
     before = imports.size;
     const imported = new Set(Array.from(imports.values(), (targets) => [...targets]).flat());
     for (const [path, targets] of imports)

@@ -1,14 +1,14 @@
 /** The project's generators reach their stated lengths, and its properties prove that they reach their cases. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { projectFiles, read } from "../../src/tools/project.ts";
 import { damaged } from "../support/damaged-bytes.ts";
 import { assertProperty, reach } from "../support/properties.ts";
 
-it("a generator reaches its `maxLength`", () => {
-  const lengths = fc
-    .sample(fc.array(fc.nat(), { maxLength: 60 }), { numRuns: 2000, seed: 1 })
-    .map(({ length }) => length);
+it("a generator reaches its `maxLength`", async () => {
+  const lengths = (await fc.sample(fc.array(fc.nat(), { maxLength: 60 }), { numRuns: 2000, seed: 1 })).map(
+    ({ length }) => length,
+  );
   expect(Math.max(...lengths)).toBe(60);
 });
 
@@ -22,36 +22,36 @@ it("each property of the five parts, the kernel, MQTT and MQTT-SN counts its cas
 
 describe("assertProperty", () => {
   /** Runs 100 cases, of which the first `count` reach the situation, each of them twice. */
-  function assertWith(count: number, situations: [string, ...string[]] = ["early"]) {
+  async function assertWith(count: number, situations: [string, ...string[]] = ["early"]) {
     let index = 0;
     const property = fc.property(fc.nat(), () => {
       reach("early", index < count);
       reach("early", index++ < count);
     });
-    assertProperty(situations, property, { numRuns: 100 });
+    await assertProperty(situations, property, { numRuns: 100 });
   }
 
-  it("passes if 5 of 100 cases reach the situation, and fails if 4 do", () => {
-    assertWith(5);
-    expect(() => assertWith(4)).toThrow("4 of 100");
+  it("passes if 5 of 100 cases reach the situation, and fails if 4 do", async () => {
+    await assertWith(5);
+    await expect(() => assertWith(4)).rejects.toThrow("4 of 100");
   });
 
-  it("fails if a second situation is never reported", () => {
-    expect(() => assertWith(100, ["early", "late"])).toThrow("0 of 100");
+  it("fails if a second situation is never reported", async () => {
+    await expect(() => assertWith(100, ["early", "late"])).rejects.toThrow("0 of 100");
   });
 
-  it("fails if the property is false, although every case reaches the situation", () => {
+  it("fails if the property is false, although every case reaches the situation", async () => {
     const property = fc.property(fc.nat(), () => {
       reach("any");
       return false;
     });
-    expect(() => assertProperty(["any"], property)).toThrow("Counterexample");
+    await expect(() => assertProperty(["any"], property)).rejects.toThrow("Counterexample");
   });
 });
 
-it("damaged bytes are shorter, longer or altered copies, and the original stays as it was", () => {
+it("damaged bytes are shorter, longer or altered copies, and the original stays as it was", async () => {
   const original = Uint8Array.of(10, 20, 30, 40, 50, 60);
-  assertProperty(
+  await assertProperty(
     ["shorter", "longer", "altered"],
     fc.property(damaged(fc.constant(original)), (bytes) => {
       reach("shorter", bytes.length < 6);

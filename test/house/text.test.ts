@@ -1,6 +1,5 @@
 /** Checks of the repository's own files: the lock file, package.json and README. */
 import { describe, expect, it } from "vitest";
-import { nodeBuilds } from "../../src/bundle/own-node.mjs";
 import { VERSION } from "../../src/run/version.ts";
 import { has, read } from "../../src/tools/project.ts";
 
@@ -63,22 +62,14 @@ function sorted(value: unknown): unknown {
 describe("package.json", () => {
   const manifest = JSON.parse(read("package.json"));
 
-  it("requires the Node version that the libraries need, and pins every version", () => {
-    expect(manifest.engines).toEqual({ node: ">=22.19" });
+  it("requires Node 26, and pins every version", () => {
+    expect(manifest.engines).toEqual({ node: ">=26" });
     const unpinned = (dependencies: object) =>
       Object.entries(dependencies).filter(
         ([, version]) => !/^(npm:[\w-]+@)?\d+\.\d+\.\d+(-[\w.]+)?$/.test(version as string),
       );
-    const { "resonance-node-builds": _, ...fromRegistry } = manifest.devDependencies;
-    expect(unpinned({ ...manifest.dependencies, ...fromRegistry, ...nodeBuilds() })).toEqual([]);
+    expect(unpinned({ ...manifest.dependencies, ...manifest.devDependencies })).toEqual([]);
     expect(unpinned({ x: "^1.0.0" })).toHaveLength(1);
-  });
-
-  it("brings no program named node into a project that installs it", () => {
-    const packages = Object.values(JSON.parse(read("package-lock.json")).packages);
-    const withNode = packages.filter(({ bin }) => bin?.node !== undefined);
-    expect(withNode.length).toBeGreaterThan(0);
-    expect(withNode.filter(({ dev }) => !dev)).toEqual([]);
   });
 
   it("has the version that results carry", () => {

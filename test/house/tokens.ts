@@ -1,6 +1,6 @@
 /** Source text as TypeScript's own scanner sees it: comments, strings and regular expressions cannot be mistaken for code. */
-import { SyntaxKind } from "typescript/unstable/ast";
-import { createScanner, tokenIsIdentifierOrKeyword } from "typescript/unstable/ast/scanner";
+import { SyntaxKind } from "typescript/ast";
+import { createScanner, tokenIsIdentifierOrKeyword } from "typescript/ast/scanner";
 
 export interface Token {
   readonly kind: "word" | "string" | "template" | "number" | "regex" | "mark";

@@ -1,7 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { tableLines } from "../../reports/answer/terminal-table.ts";
 import { displayWidth, PLAIN } from "../../reports/terminal-text.ts";
+import { checkProperty } from "../support/properties.ts";
 
 const columns = [
   { title: "objective", unit: "days", showsIntervals: true, hasBars: true },
@@ -24,8 +25,8 @@ describe("a summary in a terminal", () => {
     return fc.array(fc.tuple(label, fc.integer({ min: 0, max: 1e6 })), { minLength: 1 });
   };
 
-  it("keeps every column within 80 characters, however long the labels are", () => {
-    fc.assert(
+  it("keeps every column within 80 characters, however long the labels are", async () => {
+    await fc.assert(
       fc.property(rowsWithLabelsUpTo(120), (rows) => {
         const lines = linesOf(rows, 80);
         expect(Math.max(...lines.map(displayWidth))).toBeLessThanOrEqual(80);
@@ -34,11 +35,11 @@ describe("a summary in a terminal", () => {
     );
   });
 
-  it("keeps labels of up to 70 % of the width beside their figures, unlike other tables", () => {
+  it("keeps labels of up to 70 % of the width beside their figures, unlike other tables", async () => {
     const hasNoLoneLabel = (isSummary) =>
       fc.property(rowsWithLabelsUpTo(56), (rows) => !linesOf(rows, 80, isSummary).some((line) => /^x+$/.test(line)));
-    fc.assert(hasNoLoneLabel(true));
-    expect(fc.check(hasNoLoneLabel(false)).failed).toBe(true);
+    await fc.assert(hasNoLoneLabel(true));
+    expect((await checkProperty(hasNoLoneLabel(false))).failed).toBe(true);
   });
 
   it("omits optional intervals only where that saves a block, and never in the full form", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RunRecord } from "../../src/run/metrics/run-record.ts";
 import { runText } from "../support/scenarios.ts";
@@ -59,13 +59,13 @@ protocols: { mqtt: { qos: 1 } }
     expect(record.counters.get("overflow")).toBe(2);
   });
 
-  it("is deliveries ÷ expected deliveries, at most 1, and does not rise with link loss", () => {
+  it("is deliveries ÷ expected deliveries, at most 1, and does not rise with link loss", async () => {
     const params = fc.record({
       nodes: fc.integer({ min: 2, max: 6 }),
       lossPercent: fc.integer({ min: 0, max: 90 }),
       seed: fc.nat(9),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(params, ({ nodes, lossPercent, seed }) => {
         const metrics = metricsOf({ nodes, lossPercent, seed });
         expect(metrics.expectedDeliveries).toBe(metrics.transmissions * (nodes - 1));

@@ -2,7 +2,7 @@
 // (`AirDiary`). A recipe holds the parameters of a random network of 2 to 7 nodes, on abstract links (`worldOf`) or on IEEE 802.15.4
 // (`radioWorldOf`); some batteries run out. In the ledger "sleep" is the base load, which runs whenever a node is alive.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { radioFiguresForMedium } from "../../models/board/board.ts";
 import { POWER_STATE, type PowerState } from "../../sim/energy/ledger.ts";
@@ -56,8 +56,8 @@ function disagreements(spec: WorldSpec, world: World, frameLog: AirDiary): strin
 }
 
 describe("transmit, listen and alive times", () => {
-  it("match the observed frames exactly on links, including nodes that die", () => {
-    fc.assert(
+  it("match the observed frames exactly on links, including nodes that die", async () => {
+    await fc.assert(
       fc.property(worldRecipe, anyProtocol, (recipe, protocol) => {
         const spec = worldOf(recipe);
         const { world, frameLog } = observe(spec, protocol);
@@ -67,8 +67,8 @@ describe("transmit, listen and alive times", () => {
     );
   });
 
-  it("match the observed frames exactly on radios, including nodes that die", () => {
-    fc.assert(
+  it("match the observed frames exactly on radios, including nodes that die", async () => {
+    await fc.assert(
       fc.property(alwaysOn, anyProtocol, (recipe, protocol) => {
         const spec = radioWorldOf(recipe);
         const { world, frameLog } = observe(spec, protocol);
@@ -78,8 +78,12 @@ describe("transmit, listen and alive times", () => {
     );
   });
 
-  it("fail the comparison if the ledger is deliberately off by one microsecond", () => {
-    const spec = radioWorldOf({ ...fc.sample(alwaysOn, { seed: 1, numRuns: 1 })[0], samples: 5, capacityC: 7200 });
+  it("fail the comparison if the ledger is deliberately off by one microsecond", async () => {
+    const spec = radioWorldOf({
+      ...(await fc.sample(alwaysOn, { seed: 1, numRuns: 1 }))[0],
+      samples: 5,
+      capacityC: 7200,
+    });
     const { world, frameLog } = observe(spec, PROTOCOLS[0]);
     // Moves 1 µs of node 1 from listening to transmitting, so both states disagree.
     world.ledger.book(1, POWER_STATE.transmit, 1);
@@ -89,9 +93,9 @@ describe("transmit, listen and alive times", () => {
 });
 
 describe("receive time", () => {
-  it("on radios equals the time for which observed frames lock the receiver", () => {
+  it("on radios equals the time for which observed frames lock the receiver", async () => {
     let totalLockedUs = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(alwaysOn, anyProtocol, (recipe, protocol) => {
         // 7200 C is 2000 mAh, so no node dies.
         const spec = radioWorldOf({ ...recipe, capacityC: 7200 });
@@ -107,10 +111,10 @@ describe("receive time", () => {
     expect(totalLockedUs).toBeGreaterThan(0);
   });
 
-  it("on fixed-latency links equals the arrival time outside the node's own transmissions, or less if receptions overlap", () => {
+  it("on fixed-latency links equals the arrival time outside the node's own transmissions, or less if receptions overlap", async () => {
     let exact = 0;
     let overlapped = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(worldRecipe, anyProtocol, fc.constantFrom(250_000, 5000), (recipe, protocol, bitRate) => {
         const spec = worldOf({ ...recipe, bitRate, latencyUs: [5000, 5000] });
         const { world, frameLog } = observe(spec, protocol);
@@ -148,8 +152,8 @@ function overlapUs(arrivals: readonly Span[], own: readonly Span[]): number {
 }
 
 describe("the energy of a run", () => {
-  it("is residency times the board's currents, and equals the sum over all states", () => {
-    fc.assert(
+  it("is residency times the board's currents, and equals the sum over all states", async () => {
+    await fc.assert(
       fc.property(fc.boolean(), worldRecipe, alwaysOn, anyProtocol, (isRadio, recipe, radio, protocol) => {
         const spec = isRadio ? radioWorldOf(radio) : worldOf(recipe);
         const { world, frameLog, record } = observe(spec, protocol);

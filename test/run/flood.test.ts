@@ -1,6 +1,6 @@
 // Flooding against results from graph theory, on n nodes with E links of 10 ms. `transmissions` counts the messages originated,
 // `framesOnAir` also the forwarded copies, and `spreadS` is the time that a message takes to reach its last node.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../sim/observer.ts";
 import { runText } from "../support/scenarios.ts";
@@ -30,8 +30,8 @@ protocols: { resonance: { threshold: 2, ttl: ${ttl}, jitter: 0 s } }
 }
 
 describe("a flood over ideal links", () => {
-  it("reaches all nodes of a ring with n + 1 transmissions per message, the farthest after ⌊n/2⌋ hops", () => {
-    fc.assert(
+  it("reaches all nodes of a ring with n + 1 transmissions per message, the farthest after ⌊n/2⌋ hops", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 3, max: 25 }), (n) => {
         const { metrics } = floodOnce({ topology: "kind: ring", count: n });
         expect(metrics.transmissions).toBe(n);
@@ -46,8 +46,8 @@ describe("a flood over ideal links", () => {
     );
   });
 
-  it("sends n − 1 frames per message along a line, without duplicates", () => {
-    fc.assert(
+  it("sends n − 1 frames per message along a line, without duplicates", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 25 }), (n) => {
         const { metrics } = floodOnce({ topology: "kind: line", count: n });
         expect(metrics.framesOnAir).toBe(n * (n - 1));
@@ -82,8 +82,8 @@ describe("a flood over ideal links", () => {
     expect(metrics.deliveryRatio).toBe(1);
   });
 
-  it("reaches exactly TTL hops", () => {
-    fc.assert(
+  it("reaches exactly TTL hops", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 9 }), fc.constantFrom("point-to-point", "broadcast"), (ttl, medium) => {
         const n = 12;
         const { metrics, deliveries } = floodOnce({ topology: "kind: line", count: n, ttl, medium });

@@ -50,7 +50,7 @@ const NETWORKS: readonly (readonly [common: string[], changes: string[]])[] = [
 ];
 
 describe("a protocol with overrides", () => {
-  it.each(NETWORKS)("runs as if the scenario had them, and changes no other: %j, %j", (common, all) => {
+  it.each(NETWORKS)("runs as if the scenario had them, and changes no other: %j, %j", async (common, all) => {
     const { other } = runText(TEXT, common).protocols;
     const property = fc.property(fc.subarray(all, { minLength: 1 }), (changes) => {
       const scenario = scenarioOf(TEXT, [...common, ...asOwn(changes)]);
@@ -60,7 +60,7 @@ describe("a protocol with overrides", () => {
       const stored = scenarioOf(JSON.stringify(scenario.readable));
       expect([stored.settings, stored.readable]).toEqual([scenario.settings, scenario.readable]);
     });
-    fc.assert(property, { numRuns: 6, examples: [[all]] });
+    await fc.assert(property, { numRuns: 6, examples: [[all]] });
   });
 
   it.each([

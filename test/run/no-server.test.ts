@@ -1,7 +1,7 @@
 // Agreement on one embedding space in networks without a gateway. A space is defined by anchor vectors, to which each node aligns
 // its encoder; its introducer is the node that created it. `commonSpaces` counts the spaces in use at the end, and `alignedShare`
 // is the share of nodes aligned to the most used one. `misread` counts the deliveries that were decoded to a wrong value.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { peekStreamId, STREAM } from "../../sim/protocol/resonance/stream-ids.ts";
 import { ONE_SPACE } from "../../src/run/invariants/one-space.ts";
@@ -167,9 +167,9 @@ describe("nodes without a gateway", () => {
       .map(([who, at, forS, memory]) => `{ who: [${who}], at: ${at} s, for: ${forS} s, memory: ${memory} }`),
   );
 
-  it("have one space within 20 minutes after any partitions, reboots and losses, and misread nothing", () => {
+  it("have one space within 20 minutes after any partitions, reboots and losses, and misread nothing", async () => {
     const network = fc.tuple(fc.constantFrom("line", "ring", "complete"), fc.constantFrom(0, 10, 25));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), network, fc.array(fault, { maxLength: 5 }), (seed, [kind, loss], list) => {
         const topology = `topology={ kind: ${kind}, link: { loss: ${loss} % } }`;
         const run = simulate([`seed=${seed}`, topology, faults(...list)]);

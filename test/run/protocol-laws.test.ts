@@ -2,7 +2,7 @@
 // `worldOf(recipe)` builds such a network, and a `World` simulates it. A node's digest is a hash of its activity. Normally a
 // protocol skips suppressed samples in bulk (`scanSamples`); `takesShortcuts: false` hands them over one by one instead.
 import { setImmediate } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, test } from "vitest";
 import type { Protocol } from "../../sim/host.ts";
 import { World } from "../../sim/world.ts";
@@ -25,9 +25,9 @@ function nodeDigests(spec: WorldSpec, protocol: Protocol, noted = new Set<string
 describe.each(Object.entries(PROTOCOLS))("%s, in any small network", (name, protocol) => {
   const { facts: declaredCounters } = builtInCatalogues.protocols[name.split(",")[0]];
 
-  it("delivers only sent messages, once; is unaffected by an unrelated node or per-sample events; uses only declared counters", () => {
+  it("delivers only sent messages, once; is unaffected by an unrelated node or per-sample events; uses only declared counters", async () => {
     const noted = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
         const checked: World[] = [];
@@ -59,13 +59,13 @@ test("no protocol keeps a reference to a finished World", async () => {
 });
 
 describe("bulk evaluation of suppressed samples", () => {
-  it("differs from per-sample evaluation for a deliberately faulty protocol whose scanSamples has side effects", () => {
+  it("differs from per-sample evaluation for a deliberately faulty protocol whose scanSamples has side effects", async () => {
     let scans = 0;
     const impure = toyProtocol((host) => ({
       scanSamples: (_block, from, to) => (++scans % 3 === 0 ? from : to),
       onSample: (block, index) => host.broadcast(Uint8Array.of(block.firstOrdinal + index), 0),
     }));
-    const recipe = { ...fc.sample(worldRecipe, { seed: 3, numRuns: 1 })[0], samples: 40, capacityC: 7200 };
+    const recipe = { ...(await fc.sample(worldRecipe, { seed: 3, numRuns: 1 }))[0], samples: 40, capacityC: 7200 };
     const spec = worldOf(recipe);
     scans = 0;
     const inBulk = nodeDigests(spec, impure);

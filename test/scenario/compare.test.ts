@@ -1,5 +1,5 @@
 // `compare` and thresholds in the sensor's unit, as the loader expands them. Tests apply overrides to SITE, as `--set` does.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { effectiveDeadband } from "../../models/base/encoder.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
@@ -184,9 +184,9 @@ describe("compare", () => {
 describe("a threshold in the sensor's unit", () => {
   const withThreshold = (entry: string) => ["compare=", `protocols.mine={ kind: resonance, ${entry} }`];
 
-  it("equals that deadband with any encoder that resolves it, whose range it only widens", () => {
+  it("equals that deadband with any encoder that resolves it, whose range it only widens", async () => {
     const sites = fc.record({ tenthsC: fc.integer({ min: 1, max: 80 }), half: fc.integer({ min: 8, max: 200 }) });
-    assertProperty(
+    await assertProperty(
       ["the encoder resolves it", "the encoder is too coarse"],
       fc.property(sites, ({ tenthsC, half }) => {
         const set = withThreshold(`threshold: ${tenthsC / 10} °C, encoder: { dimensions: ${2 * half} }`);

@@ -116,8 +116,8 @@ describe("input that is not a scenario", () => {
 });
 
 describe("arbitrary input never throws", () => {
-  it("random bytes give well-formed problems", () => {
-    fc.assert(
+  it("random bytes give well-formed problems", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expectWellFormed(problemsOf(bytes));
       }),
@@ -125,11 +125,11 @@ describe("arbitrary input never throws", () => {
     );
   });
 
-  it("YAML-like text gives well-formed problems", () => {
+  it("YAML-like text gives well-formed problems", async () => {
     const pieces = fc.constantFrom(
       ..."title:|nodes: {|}|[|]|- |\n|  |count: |&a |*a|!!str |'|\"|---|...|? |: |# |,|1e9|~|>|%".split("|"),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.oneof(pieces, fc.constant("\n"), fc.string({ maxLength: 3 })), { maxLength: 40 }),
         (parts) => {
@@ -140,7 +140,7 @@ describe("arbitrary input never throws", () => {
     );
   });
 
-  it("any YAML value gives well-formed problems", () => {
+  it("any YAML value gives well-formed problems", async () => {
     const keys = fc.constantFrom(
       "title",
       "nodes",
@@ -157,7 +157,7 @@ describe("arbitrary input never throws", () => {
       list: fc.array(tie("value"), { maxLength: 3 }),
       map: fc.dictionary(fc.oneof(keys, fc.string()), tie("value"), { maxKeys: 5 }),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, (any) => {
         expectWellFormed(problemsOf(stringify(any)));
       }),
@@ -165,8 +165,8 @@ describe("arbitrary input never throws", () => {
     );
   });
 
-  it("a valid scenario with one random value loads or gives well-formed problems", () => {
-    fc.assert(
+  it("a valid scenario with one random value loads or gives well-formed problems", async () => {
+    await fc.assert(
       fc.property(scenarios(), fc.nat(), fc.jsonValue({ maxDepth: 2 }), (scenario, where, value) => {
         const paths = pathsOf(scenario);
         const text = stringify(scenario);

@@ -6,7 +6,7 @@ import { derivedScenarioOf } from "../support/scenarios.ts";
 import { scenarios } from "./arbitrary.ts";
 import { loadedData } from "./loaded-data.ts";
 
-it("a further seed gives the scenario or the problems that loading it anew gives", () => {
+it("a further seed gives the scenario or the problems that loading it anew gives", async () => {
   const seeds = fc.array(fc.oneof(fc.string(), fc.constantFrom("", "1e3", "a/2")), { minLength: 2, maxLength: 3 });
   const property = fc.property(scenarios(), seeds, (scenario, all) => {
     // Jobs, which load further seeds, carry resolved scenarios.
@@ -14,5 +14,5 @@ it("a further seed gives the scenario or the problems that loading it anew gives
     const loader = new ScenarioLoader(stringify(readable), { file: "any.yaml" });
     for (const seed of all) expect(loadedData(loader.loadSeed(seed))).toEqual(loadedData(loader.load([], seed)));
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });

@@ -159,8 +159,8 @@ describe("a valid scenario", () => {
     expect(process.memoryUsage().heapUsed - before).toBeLessThan(64 * 2 ** 20);
   });
 
-  it("round-trips through its readable form", () => {
-    fc.assert(
+  it("round-trips through its readable form", async () => {
+    await fc.assert(
       fc.property(scenarios(), (written) => {
         const scenario = load(stringify(written));
         const again = load(stringify(scenario.readable));

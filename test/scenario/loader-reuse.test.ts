@@ -50,8 +50,8 @@ const variants = fc.array(fc.tuple(changes, fc.option(fc.constantFrom("a", "b", 
 });
 
 describe("a reused ScenarioLoader", () => {
-  it("gives the same results as a fresh loader, in any order and repeatedly", () => {
-    fc.assert(
+  it("gives the same results as a fresh loader, in any order and repeatedly", async () => {
+    await fc.assert(
       fc.property(scenarios(), changes, variants, (scenario, set, requests) => {
         const text = JSON.stringify(scenario);
         const file = "scenarios/hall.yaml";

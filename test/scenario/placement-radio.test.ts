@@ -118,8 +118,8 @@ describe("inconsistent topology, placement, radio and channel settings are rejec
     ]);
   });
 
-  it("in any otherwise valid scenario", () => {
-    fc.assert(
+  it("in any otherwise valid scenario", async () => {
+    await fc.assert(
       fc.property(scenarios(), (scenario) => {
         const isField = scenario.topology === undefined;
         const wrong = isField ? { radio: "link" } : { channel: {} };

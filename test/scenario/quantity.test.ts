@@ -90,9 +90,9 @@ describe("parsing quantities", () => {
     expect(readAs(dimension, input)).toBe(value);
   });
 
-  it("parses any microsecond count written in seconds exactly", () => {
+  it("parses any microsecond count written in seconds exactly", async () => {
     const misread = (us: number) => Number(inSeconds(us)) * 1e6 !== us;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.maxSafeInteger(), (n) => {
         const us = Math.abs(n) % MAXIMUM_TIME_US;
         expect(readAs("time", `${inSeconds(us)} s`)).toBe(us);
@@ -148,12 +148,12 @@ describe("parsing quantities", () => {
     expect(parseQuantity("sensor", "5")).toMatchObject({ unit: undefined });
   });
 
-  it("never throws, and returns only values in range", () => {
+  it("never throws, and returns only values in range", async () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.stringMatching(/^[-+]?[0-9.]{1,6}(e-?[0-9]{1,4})? ?[a-zA-Z%/°]{0,6}$/u),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...DIMENSIONS), fc.oneof(text, fc.double()), (dimension, input) => {
         const parsed = parseQuantity(dimension, input);
         if (!parsed.ok) return;
@@ -168,8 +168,8 @@ describe("parsing quantities", () => {
 });
 
 describe("printing quantities", () => {
-  it.each(DIMENSIONS)("%s round-trips exactly through printing and parsing", (dimension) => {
-    fc.assert(
+  it.each(DIMENSIONS)("%s round-trips exactly through printing and parsing", async (dimension) => {
+    await fc.assert(
       fc.property(valuesOf(dimension), fc.constantFrom(undefined, "Hz", "°C"), (value, unit) => {
         expect(readAs(dimension, printQuantity(dimension, value, unit))).toBe(value);
       }),

@@ -1,6 +1,6 @@
 // The digest is a hash of a run's events, kept in total, per node and per time window (WINDOW_US).
 // It must cover every observable event, in each node's order, and nothing else. Events reach it through the `ObserverHub`.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NameIndex } from "../../models/base/name-index.ts";
 import { deriveKey, RngKeyArray } from "../../models/base/random.ts";
@@ -76,8 +76,8 @@ const CHANGES: { readonly [way: string]: (event: ObservedEvent) => ObservedEvent
 };
 
 describe("the digest", () => {
-  it.each(Object.entries(CHANGES))("changes when one event differs in %s", (_, change) => {
-    fc.assert(
+  it.each(Object.entries(CHANGES))("changes when one event differs in %s", async (_, change) => {
+    await fc.assert(
       fc.property(anyHistory, fc.nat(), (events, pick) => {
         const at = pick % events.length;
         const changed = change(events[at]);
@@ -126,8 +126,8 @@ describe("the digest", () => {
     );
   });
 
-  it("depends on the order of events at one node, but not of simultaneous events at different nodes", () => {
-    fc.assert(
+  it("depends on the order of events at one node, but not of simultaneous events at different nodes", async () => {
+    await fc.assert(
       fc.property(anyEvent, anyEvent, (x, y) => {
         const first = { ...x, atUs: 5, node: 0 };
         const atOtherNode = { ...y, atUs: 5, node: 1 };
@@ -139,10 +139,10 @@ describe("the digest", () => {
     );
   });
 
-  it("is the same for batched and single frame outcomes, as are the observer calls", () => {
+  it("is the same for batched and single frame outcomes, as are the observer calls", async () => {
     // The later outcomes occur only at senders, and so never in bulk.
     const outcome = fc.record({ node: fc.nat(2), number: fc.nat(FRAME_OUTCOMES.indexOf("switch-full")) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(outcome), fc.nat(2), fc.nat(END_US - 1), (outcomes, from, nowUs) => {
         const observe = (emitAll: (hub: ObserverHub) => void) => {
           const digest = new Digest(KEYS, WINDOW_US, END_US);
@@ -162,8 +162,8 @@ describe("the digest", () => {
     );
   });
 
-  it("assigns each event to the window that contains its time, start inclusive", () => {
-    fc.assert(
+  it("assigns each event to the window that contains its time, start inclusive", async () => {
+    await fc.assert(
       fc.property(anyHistory, anyEvent, fc.boolean(), (events, event, isAtEdge) => {
         const atUs = isAtEdge ? event.atUs - (event.atUs % WINDOW_US) : event.atUs;
         const before = events.filter((other) => other.atUs <= atUs);

@@ -1,7 +1,7 @@
 // Invariants of small random networks: `worldRecipe` draws 2 to 7 nodes with link loss, batteries and clock drift, `worldOf` turns that
 // into a specification, and a `World` simulates it. `flooder` floods each sample (uniform, 0 to 100) above a threshold.
 // A digest is a hash of a run's events. `violationsOf` runs a protocol and lists what the simulator's invariant checks find.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../sim/energy/ledger.ts";
 import type { Protocol } from "../../sim/host.ts";
@@ -41,8 +41,8 @@ function expectEnergyConserved(spec: WorldSpec, world: World): void {
 }
 
 describe("every run", () => {
-  it("delivers only what was sent, nothing twice, and time never runs backwards", () => {
-    fc.assert(
+  it("delivers only what was sent, nothing twice, and time never runs backwards", async () => {
+    await fc.assert(
       fc.property(worldRecipe, (recipe) => {
         expect(violationsOf(worldOf(recipe), flooder(THRESHOLD, CPU_OPERATIONS_PER_SAMPLE))).toEqual([]);
       }),
@@ -50,8 +50,8 @@ describe("every run", () => {
     );
   });
 
-  it("conserves energy: residencies add up to the uptime, and drawn plus remaining charge to the capacity", () => {
-    fc.assert(
+  it("conserves energy: residencies add up to the uptime, and drawn plus remaining charge to the capacity", async () => {
+    await fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
         expectEnergyConserved(spec, run(spec, flooder(THRESHOLD, CPU_OPERATIONS_PER_SAMPLE)));
@@ -60,8 +60,8 @@ describe("every run", () => {
     );
   });
 
-  it("has a reproducible digest that observers do not affect", () => {
-    fc.assert(
+  it("has a reproducible digest that observers do not affect", async () => {
+    await fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const spec = worldOf(recipe);
         const counting: Observer = { frameOnAir: () => {}, delivered: () => {}, noted: () => {}, died: () => {} };
@@ -75,8 +75,8 @@ describe("every run", () => {
     );
   });
 
-  it("keeps every node's digest when an isolated node is added", () => {
-    fc.assert(
+  it("keeps every node's digest when an isolated node is added", async () => {
+    await fc.assert(
       fc.property(worldRecipe, (recipe) => {
         const alone = run(worldOf(recipe), flooder(THRESHOLD));
         const addsIsolatedNode = true;
@@ -88,8 +88,8 @@ describe("every run", () => {
     );
   });
 
-  it("has a different digest for a different seed if it involves randomness", () => {
-    const recipe = fc.sample(worldRecipe, { seed: 1, numRuns: 1 })[0];
+  it("has a different digest for a different seed if it involves randomness", async () => {
+    const recipe = (await fc.sample(worldRecipe, { seed: 1, numRuns: 1 }))[0];
     const busy = { ...recipe, samples: 30, capacityC: 7200, loss: 0.2, bootSpreadUs: 1_000_000 };
     expect(run(worldOf({ ...busy, seed: "a" }), flooder(THRESHOLD)).digest.total()).not.toBe(
       run(worldOf({ ...busy, seed: "b" }), flooder(THRESHOLD)).digest.total(),
@@ -98,9 +98,9 @@ describe("every run", () => {
 });
 
 // Deliberately faulty protocols: `inventor` delivers a message that was never sent, and `repeater` delivers each one twice.
-describe("the invariant checks", () => {
+describe("the invariant checks", async () => {
   const spec = worldOf({
-    ...fc.sample(worldRecipe, { seed: 2, numRuns: 1 })[0],
+    ...(await fc.sample(worldRecipe, { seed: 2, numRuns: 1 }))[0],
     samples: 20,
     capacityC: 7200,
     loss: 0,

@@ -2,7 +2,7 @@
  * A policy sets the margin below which two results tie. `compare(a, b, policy)` gives the sign of a − b, or 0 for a tie.
  * Either side may be an array with one value per seed. Policies are named after the report that uses them.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { compare, POLICIES } from "../../src/study/comparison-policies.ts";
 
@@ -24,9 +24,9 @@ it.each([
   expect(compare(justBeyond, base, POLICIES[policy])).toBe(Math.sign(justBeyond - base));
 });
 
-it("the comparison is antisymmetric under every policy", () => {
+it("the comparison is antisymmetric under every policy", async () => {
   const values = fc.array(fc.option(fc.double({ min: 0, noNaN: true }), { nil: undefined }));
-  fc.assert(
+  await fc.assert(
     fc.property(values, values, fc.constantFrom(...Object.values(POLICIES)), (a, b, policy) => {
       expect(compare(a, b, policy) + compare(b, a, policy)).toBe(0);
     }),

@@ -4,7 +4,7 @@
  * `runAsStudy` treats a single run as a study of one seed, and `CASES` are synthetic studies of unusual shapes.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatMeasured } from "../../reports/answer/cell-text.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
@@ -60,10 +60,10 @@ describe("an estimate over seeds", () => {
     for (const value of [mean, interval.low, interval.high]) expect(value).toBeCloseTo(2, 9);
   });
 
-  it("is never printed with a narrower interval than the computed one", () => {
+  it("is never printed with a narrower interval than the computed one", async () => {
     const size = fc.double({ min: 0.01, max: 1e6, noNaN: true });
     const read = (text: string) => Number(text.replaceAll(",", ""));
-    fc.assert(
+    await fc.assert(
       fc.property(size, fc.double({ min: 0.001, max: 0.9, noNaN: true }), (value, part) => {
         const [low, high] = [value * (1 - part), value * (1 + part)];
         const shown = formatMeasured({ value, low, high });

@@ -57,8 +57,8 @@ const atDefault = (subject) => compareAt(subject, concludeStudy(subject).matchin
 const ratiosOf = ({ groups }) => groups[0].pairs.map(({ ratios }) => ratios.energyJ.mean);
 
 describe("a comparison at equal error", () => {
-  it("recovers the ratio of two power laws anywhere in their common range", () => {
-    fc.assert(
+  it("recovers the ratio of two power laws anywhere in their common range", async () => {
+    await fc.assert(
       // Both curves cover 0.02 × 1.15 to 0.04 on every seed.
       fc.property(fc.double({ min: 0.0231, max: 0.04, noNaN: true }), (error) => {
         const { comparison, unreached } = atError(error);

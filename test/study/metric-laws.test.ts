@@ -1,5 +1,5 @@
 /** A metric has one meaning in every output, on generated studies whose raw fields would mislead. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { comparisonAnswer } from "../../src/features/answer/index.ts";
 import { buildExplorer } from "../../src/features/explorer/index.ts";
@@ -10,6 +10,7 @@ import { describeMetric } from "../../src/run/metrics/registry.ts";
 import { concludeStudy, toConclusion } from "../../src/study/conclusion/index.ts";
 import { buildCurves, interpolateCurve } from "../../src/study/curves.ts";
 import { estimateMetric } from "../../src/study/estimate.ts";
+import { checkProperty } from "../support/properties.ts";
 import { axisOf } from "../support/studies.ts";
 import { cellsOf, measuredRows, shownColumns, summaryOf } from "../support/summary.ts";
 import { studyOf } from "./conclusion/made-study.ts";
@@ -92,17 +93,17 @@ describe("equal headings", () => {
     );
   }
 
-  it("have equal values in the summary, the details, --metric, CSV, figures and the explorer", () => {
+  it("have equal values in the summary, the details, --metric, CSV, figures and the explorer", async () => {
     const law = (study, metric) => {
       const outputs = readOutputs(study, metric);
       expect(outputs.length).toBeGreaterThanOrEqual(6);
       expect(new Set(outputs).size, outputs.join("\n")).toBe(1);
     };
-    fc.assert(fc.property(anyStudy, fc.constantFrom(...SHOWN), law), { numRuns: 40 });
+    await fc.assert(fc.property(anyStudy, fc.constantFrom(...SHOWN), law), { numRuns: 40 });
   });
 
-  it("would differ if an output read the stored field", () => {
-    const [study] = fc.sample(anyStudy, { numRuns: 1, seed: 1 });
+  it("would differ if an output read the stored field", async () => {
+    const [study] = await fc.sample(anyStudy, { numRuns: 1, seed: 1 });
     expect(new Set(readOutputs(study, "deliveryRatio", "raw PDR")).size).toBe(2);
   });
 });
@@ -150,8 +151,10 @@ describe("a seed in which an event never comes", () => {
 
   it("improves no estimate and no verdict", () => fc.assert(law(""), { numRuns: 200 }));
 
-  it("would improve them if it left the mean, as in the raw field", () =>
-    expect(fc.check(law("raw."), { endOnFailure: true }).errorInstance?.message).toContain("returning false"));
+  it("would improve them if it left the mean, as in the raw field", async () =>
+    expect((await checkProperty(law("raw."), { endOnFailure: true })).errorInstance?.message).toContain(
+      "returning false",
+    ));
 
   it("is counted beside the limit that it misses", () => {
     const study = studyWith([5, null, 5, null, 5, 5], Array(SEEDS).fill(5), {

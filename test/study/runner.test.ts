@@ -2,7 +2,7 @@
  * The study runner, on a plan of four arms (protocol settings a to d) and eight seeds, with an executor that simulates nothing.
  * The plan has one cell (combination of swept values). An arm's `worlds` are its results by seed. `isWhole`: the study was not cut short.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { runStudy } from "../../src/study/runner.ts";
 import { MemoryStore } from "../../src/study/store/memory-store.ts";
@@ -59,15 +59,11 @@ it("gives the same study for any number and timing of workers, and simulates not
   // Arm a is eliminated after the minimum of two seeds; b catches up once it no longer appears beaten.
   expect(seedCounts(study)).toEqual([2, 7, 7, 7]);
   await fc.assert(
-    fc.asyncProperty(
-      fc.integer({ min: 1, max: 6 }),
-      fc.array(fc.nat(9), { minLength: 20 }),
-      async (workers, delays) => {
-        const executor = fakeExecutor({ workers, delays });
-        expect(await run(executor, rules)).toMatchObject({ study, isWhole: true });
-        expect(new Set(executor.started).size).toBe(executor.started.length);
-      },
-    ),
+    fc.property(fc.integer({ min: 1, max: 6 }), fc.array(fc.nat(9), { minLength: 20 }), async (workers, delays) => {
+      const executor = fakeExecutor({ workers, delays });
+      expect(await run(executor, rules)).toMatchObject({ study, isWhole: true });
+      expect(new Set(executor.started).size).toBe(executor.started.length);
+    }),
     { numRuns: 40 },
   );
 });

@@ -1,5 +1,5 @@
 /** Swept values such as "500 ms" get an extra column of plain numbers in one unit, for CSV tables and plot axes. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { metricsCsv } from "../../src/features/plot/metrics-csv.ts";
 import { toSweptValue } from "../../src/scenario/sweep/format-value.ts";
@@ -44,9 +44,9 @@ describe("a column of plain numbers", () => {
   });
 });
 
-it("a swept string survives a round trip", () => {
+it("a swept string survives a round trip", async () => {
   const texts = fc.oneof(fc.string(), fc.string({ unit: fc.constantFrom(..."a1 ,:#'\"\\\n{}[]-工") }));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, (text) => {
       expect(sweptCell(toSweptValue(text))).toBe(text);
       expect(parseSweptValue(toSweptValue({ a: [text] }))).toEqual({ a: [text] });

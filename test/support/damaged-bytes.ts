@@ -1,5 +1,5 @@
 /** Generates input for decoders. Garbage rarely passes a decoder's first check, whereas a damaged message reaches the later ones. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const position = fc.nat();
 const byte = fc.oneof(fc.nat(255), fc.constantFrom(0, 1, 0x7f, 0x80, 0xff));

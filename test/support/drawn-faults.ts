@@ -1,5 +1,5 @@
 /** Random outages for the small networks of `worlds.ts`: of any node, short or long, with or without loss of state. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { WorldFault } from "../../sim/faults/fault.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
 

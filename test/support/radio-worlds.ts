@@ -1,6 +1,6 @@
 /** Small random IEEE 802.15.4 networks; `worlds.ts` has the equivalent with abstract links. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { deriveKey, streamKey } from "../../models/base/random.ts";
 import { logDistance } from "../../models/channel/path-loss.ts";
 import { createBernoulli } from "../../models/link/loss-catalogue.ts";

@@ -1,5 +1,5 @@
 /** Small random networks for property-based tests. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { deriveKey, streamKey, uniform } from "../../models/base/random.ts";
 import { createLinearBattery } from "../../models/battery/linear.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";

@@ -11,15 +11,7 @@ import { type ColumnAliases, type NamedRow, type NamedTable, namedColumns, readN
 import { hasPositions } from "./position-table.ts";
 
 export type Column =
-  | "receiver"
-  | "heard"
-  | "time"
-  | "hopsAtStart"
-  | "hopsLeft"
-  | "deviation"
-  | "channel"
-  | "level"
-  | Measure;
+  "receiver" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | "deviation" | "channel" | "level" | Measure;
 
 /** Meshtastic's NeighborInfo uses node/neighbour; other tools use from/to. Our collection. */
 export const ALIASES: ColumnAliases<Column> = {

@@ -80,12 +80,12 @@ function unquote(cell: string): string {
 
 function quotedCells(line: string, separator: string): string[] | undefined {
   const cells: string[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     let cell = "";
     let from = at;
     while (line[from] === " ") from++;
     if (line[from] === '"') {
-      for (let isOpen = true; isOpen; ) {
+      for (let isOpen = true; isOpen;) {
         const quote = line.indexOf('"', from + 1);
         if (quote < 0) return undefined;
         isOpen = line[quote + 1] === '"';

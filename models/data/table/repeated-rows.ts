@@ -41,7 +41,7 @@ export function markRepeatedRows(rows: HashedRows, isElapsed: boolean): Uint8Arr
   const hasOldTime = markSeen(rows, undefined);
   const isCopy = markSeen(rows, rows.hashes);
   for (let from = hasOldTime.indexOf(1), to = 0; from >= 0; from = hasOldTime.indexOf(1, to)) {
-    for (to = from; hasOldTime[to] === 1; ) to++;
+    for (to = from; hasOldTime[to] === 1;) to++;
     if (!isOverlap(rows, isCopy, from, to, isElapsed)) isCopy.fill(0, from, to);
   }
   return isCopy.includes(1) ? isCopy : undefined;

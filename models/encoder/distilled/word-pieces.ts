@@ -68,7 +68,7 @@ export class WordPieces {
   #cover(word: string, counter: WorkCounter): number[] | undefined {
     if (word.length > MAX_WORD_LENGTH) return undefined;
     const found: number[] = [];
-    for (let start = 0, end = Math.min(word.length, this.#maxLength); start < word.length; ) {
+    for (let start = 0, end = Math.min(word.length, this.#maxLength); start < word.length;) {
       if (end === start) {
         if (this.#erasesWords) return undefined;
         found.push(this.#indices.get(UNKNOWN_PIECE)!);

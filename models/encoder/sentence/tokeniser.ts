@@ -13,7 +13,7 @@ import {
 
 type Normalise = (text: string) => string;
 
-/** One of the library's normalisers, whose declarations Node's module resolution cannot follow. */
+/** One of the library's normalisers, with the members that its declarations leave out. */
 interface Normaliser extends Normalise {
   readonly config: JsonObject;
   readonly normalizers: readonly Normaliser[];
@@ -36,7 +36,9 @@ export function createTokeniser(
   const normalizer = { type: "Sequence", normalizers: normalizers.filter(Boolean) };
   const pre_tokenizer = withUnicodeSpaces(values.pre_tokenizer);
   const tokeniser = blamingFile(() => new Tokenizer({ ...values, normalizer, pre_tokenizer }, {}));
-  tokeniser.normalizer = blamingFile(() => corrected(tokeniser.normalizer));
+  // The library only calls its normaliser, so a function can replace it.
+  const parts = tokeniser as { normalizer: unknown };
+  parts.normalizer = blamingFile(() => corrected(parts.normalizer as Normaliser));
   const encode = (text: string): number[] => blamingFile(() => tokeniser.encode(text).ids);
 
   if (encode("").length !== 2)

@@ -121,7 +121,7 @@ function checksum(bytes: Uint8Array, source: number, destination: number): numbe
 }
 
 function announcedMss(bytes: Uint8Array, headerBytes: number): number {
-  for (let at = HEADER_BYTES; at < headerBytes && bytes[at] !== END_OF_OPTIONS; ) {
+  for (let at = HEADER_BYTES; at < headerBytes && bytes[at] !== END_OF_OPTIONS;) {
     if (bytes[at] === NO_OPERATION) {
       at += 1;
       continue;

@@ -167,7 +167,7 @@ function decodeBatchedReadings(
 ): readonly BatchedReading[] {
   if (from === view.byteLength) return NO_READINGS;
   const earlier: BatchedReading[] = [];
-  for (let at = from; at < view.byteLength; ) {
+  for (let at = from; at < view.byteLength;) {
     const { value, end } = readValue(view, at + AGE_BYTES, values);
     earlier.push({ agoMs: view.getUint32(at), value });
     at = end;

@@ -77,7 +77,7 @@ export class ChunkedIntLists {
 
   /** Frees a whole list. */
   drop(chunk: number): void {
-    for (let at = chunk; at !== NO_CHUNK; ) at = this.#release(at);
+    for (let at = chunk; at !== NO_CHUNK;) at = this.#release(at);
   }
 
   /** A plain loop is several times faster than the built-in search. */

@@ -90,7 +90,7 @@ function surveyRelays(
   const near = new Set(gateways.flatMap((gateway) => [gateway, ...radioNeighbours(amongLeaves, gateway)]));
   const far = [...site.vertices.keys()].filter((vertex) => !near.has(vertex));
   // Each round keeps the relays that those routes use. A node that becomes a leaf gains links, which can free another relay.
-  for (let relays = new Set(far.length === 0 ? [] : site.vertices.keys()); ; ) {
+  for (let relays = new Set(far.length === 0 ? [] : site.vertices.keys()); ;) {
     const connected = connect(
       withRelays((vertex) => relays.has(vertex)),
       site,

@@ -27,7 +27,7 @@ export function minimise(
     return { point, cost: least };
   };
   let best = { point: [...start], cost: cost(start) };
-  for (let scale = 1; scale >= 0.5 ** halvings; ) {
+  for (let scale = 1; scale >= 0.5 ** halvings;) {
     let next = explore(best.point, best.cost, scale);
     if (next.cost === best.cost) scale /= 2;
     // Repeating a successful move follows a narrow valley much faster than single steps.

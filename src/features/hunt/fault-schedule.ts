@@ -1,5 +1,5 @@
 /** Draws fault schedules. All weights and values are our choice: they make rare overlaps common, and model no deployment. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { DrawnFault } from "../../run/drawn-fault.ts";
 import type { NetworkConnectivity } from "../../run/setup/connectivity.ts";

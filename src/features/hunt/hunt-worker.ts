@@ -6,8 +6,8 @@ import { createTaskServer } from "./trial-tasks.ts";
 
 const serve = createTaskServer();
 
-parentPort?.on("message", (job) => {
-  const answer = serve(job);
+parentPort?.on("message", async (job) => {
+  const answer = await serve(job);
   setLoading(false); // only now, since the first job loads users' modules
   afterPrints(() => parentPort?.postMessage(answer));
 });

@@ -51,7 +51,7 @@ export async function runHunt(request: Request, plan: HuntPlan): Promise<HuntRes
   const job = { request, folder: out ?? dirname(request.file) };
   /** Resolves to an error if the thread dies, as it does at an abort. */
   const call = async <T extends keyof HuntTasks>(until: AbortSignal, task: T, ...input: Parameters<HuntTasks[T]>) => {
-    type Reply = { value: ReturnType<HuntTasks[T]>; problems?: readonly ScenarioProblem[] };
+    type Reply = { value: Awaited<ReturnType<HuntTasks[T]>>; problems?: readonly ScenarioProblem[] };
     const answer = until.aborted ? new Error("aborted") : await pool.call<Reply>({ ...job, task, input }, until);
     if (answer instanceof Error) return answer;
     if (answer.problems !== undefined) throw new ScenarioError(answer.problems);

@@ -1,5 +1,5 @@
 /** Draws the trials of a hunt: a seed, a small network, settings from the scenario's `sweep`, and faults. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { bits32, streamKey } from "../../../models/base/random.ts";
 import { parametersAt } from "../../scenario/sweep/cells.ts";
 import { compileExclusions } from "../../scenario/sweep/exclusion.ts";
@@ -24,7 +24,7 @@ export function trialArbitrary(space: SearchSpace, turn?: number, isDense = fals
     const protocol = turn ?? dice.below(2 ** 20);
     const size = dice.pick(SIZES);
     let setup: Setup | undefined;
-    for (let attempts = 0; setup?.site === undefined && attempts < CELL_ATTEMPTS; ) {
+    for (let attempts = 0; setup?.site === undefined && attempts < CELL_ATTEMPTS;) {
       const steps = axes.map((axis) => dice.below(axis.steps.length));
       if (isExcluded(steps)) continue;
       setup = space.setup(parametersAt(axes, steps), protocol, size);
@@ -40,7 +40,9 @@ export function trialArbitrary(space: SearchSpace, turn?: number, isDense = fals
 }
 
 /** Trial number `index` of a hunt, which depends on no other trial. Protocols take turns, and half of the trials are dense. */
-export function drawTrial(space: SearchSpace, seed: string, index: number): Trial {
-  const options = { seed: bits32(streamKey(seed, "faults"), index) | 0, numRuns: 1, unbiased: true };
-  return fc.sample(trialArbitrary(space, index, options.seed < 0), options)[0];
+export async function drawTrial(space: SearchSpace, seed: string, index: number): Promise<Trial> {
+  const trialSeed = bits32(streamKey(seed, "faults"), index) | 0;
+  const trials = trialArbitrary(space, index, trialSeed < 0);
+  const [trial] = await fc.sample<Trial>(trials, { seed: trialSeed, numRuns: 1, plugins: [fc.unbiased()] });
+  return trial;
 }

@@ -139,7 +139,7 @@ function measureScaling(columns: number, each: ValueSource): Scaling {
     fitting[Math.min(MAX_UNIT, Math.floor((INT8_MAX * deviations[column]) / Math.abs(value - means[column])))]++;
   });
   let unit = 1;
-  for (let clamped = fitting[0] + fitting[1]; unit < MAX_UNIT && clamped <= CLAMPED_SHARE * counts[0] * columns; )
+  for (let clamped = fitting[0] + fitting[1]; unit < MAX_UNIT && clamped <= CLAMPED_SHARE * counts[0] * columns;)
     clamped += fitting[++unit];
   return { means: [...means], deviations: [...deviations], unit };
 }

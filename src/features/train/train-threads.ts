@@ -27,8 +27,7 @@ export interface FitRequest extends Pick<FitOptions, "backend"> {
 
 /** A job of the worker: networks of one model, or a whole distilled table. */
 export type TrainRequest =
-  | ({ readonly kind: "networks" } & FitRequest)
-  | { readonly kind: "distil"; readonly plan: DistilPlan };
+  ({ readonly kind: "networks" } & FitRequest) | { readonly kind: "distil"; readonly plan: DistilPlan };
 
 /** A job's result, or the lines of an error such as a missing back end. */
 export type FitAnswer<Result> = Result | { readonly refusal: readonly string[] };

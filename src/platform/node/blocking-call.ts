@@ -71,7 +71,7 @@ export function callBlocking<Job, Answer>(program: URL, job: Job): Answer {
   new Worker(SUPERVISOR, { eval: true, workerData: data, transferList: [port, deathPort] }).unref();
   let reply = undefined as Reply<Answer> | undefined;
   const wait = (): void => {
-    for (let hasEnded = false; !hasEnded; ) {
+    for (let hasEnded = false; !hasEnded;) {
       hasEnded = Atomics.wait(isDone, 0, 0, POLL_MS) !== "timed-out";
       for (let next = receiveMessageOnPort(replyPort); next !== undefined; next = receiveMessageOnPort(replyPort)) {
         if ("task" in next.message) observer?.onProgress(next.message);

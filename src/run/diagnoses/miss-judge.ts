@@ -274,7 +274,7 @@ export class MissJudge {
     // RPL's routes change, and in a star any gateway may receive.
     if (spec.routing === "rpl" || medium.isStar) return this.#findBestPath(node, this.#gateways, atUs);
     const route: [number, number][] = [];
-    for (let from = node; !spec.nodes[from].isGateway; ) {
+    for (let from = node; !spec.nodes[from].isGateway;) {
       const to = network.nextHopToGateway(from);
       if (to === undefined || route.length > spec.nodes.length) return this.#findBestPath(node, this.#gateways, atUs);
       route.push([from, to]);

@@ -24,7 +24,7 @@ export class PublishedMessages {
     let last = this.stampMs.length - 1;
     if (this.stampMs.at(last) === stampMs) return last;
     for (let stretch = this.#starts.length - 1; stretch >= 0; last = this.#starts[stretch--] - 1) {
-      for (let low = this.#starts[stretch], high = last; low <= high; ) {
+      for (let low = this.#starts[stretch], high = last; low <= high;) {
         const middle = (low + high) >>> 1;
         const middleMs = this.stampMs.at(middle);
         if (middleMs === stampMs) return middle;

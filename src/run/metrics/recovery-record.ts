@@ -171,7 +171,7 @@ export class RecoveryRecord implements Observer {
     const untilUs = this.#durationUs;
     const silences =
       firstFault > lastFault ? [] : [{ firstFault, lastFault, heardUs, deliveredUs, readyUs: 0, untilUs }];
-    for (let position = latest, next = firstFault; position >= 0; ) {
+    for (let position = latest, next = firstFault; position >= 0;) {
       const [previous, firstFault, heardUs, deliveredUs, readyUs, untilUs] = origin.fields.slice(
         position,
         position + 6,

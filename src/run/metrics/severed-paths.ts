@@ -25,7 +25,7 @@ export function findUnrouted(world: World, faults: readonly WorldFault[]): numbe
   const { nodes } = world.spec;
   const isCut = createLinkTest(world, faults);
   return [...nodes.keys()].filter((origin) => {
-    for (let node = origin; !nodes[node].isGateway; ) {
+    for (let node = origin; !nodes[node].isGateway;) {
       const next = world.network.nextHopToGateway(node);
       if (next === undefined || isCut(node, next) || isCut(next, node)) return true;
       node = next;

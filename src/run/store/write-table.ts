@@ -1,6 +1,6 @@
 /** Writes result tables as Parquet files, deterministically. */
-import { type DecodedArray, parquetMetadata, type SchemaElement } from "hyparquet";
-import { parquetWriteBuffer } from "hyparquet-writer";
+import { type DecodedArray, parquetMetadata } from "hyparquet";
+import { parquetWriteBuffer, type SchemaElement } from "hyparquet-writer";
 import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/table-schemas.ts";
 import { VERSION } from "../version.ts";
 

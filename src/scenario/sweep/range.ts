@@ -11,8 +11,7 @@ import type { InvalidValue } from "../value-error.ts";
 import type { SweptValue } from "./axis.ts";
 
 export type ParsedRange =
-  | { readonly ok: true; readonly values: readonly SweptValue[] }
-  | ({ readonly ok: false } & InvalidValue);
+  { readonly ok: true; readonly values: readonly SweptValue[] } | ({ readonly ok: false } & InvalidValue);
 
 /** Per swept setting. */
 export const MAXIMUM_VALUES = 100_000;

@@ -30,9 +30,8 @@ export function storeAlarmOutcomes(
     );
   }
   const bytes = new Uint8Array(numbers.buffer);
-  // Node 22.19 and 24.0 bind an empty array as NULL.
   store
-    .statement("INSERT OR REPLACE INTO fates (code, seed, arm, fates, sum) VALUES (?, ?, ?, coalesce(?, x''), ?)")
+    .statement("INSERT OR REPLACE INTO fates (code, seed, arm, fates, sum) VALUES (?, ?, ?, ?, ?)")
     .run(code, seed, arm, bytes, crc32(bytes));
 }
 

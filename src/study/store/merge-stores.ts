@@ -54,7 +54,7 @@ export function mergeResults(target: SweepStore, from: SweepStore): readonly Dig
     const readOutcomes = createAlarmOutcomeReader(from);
     const readDiagnostics = createDiagnosticReader(from);
     const damaged: number[] = [];
-    for (let last = 0; ; ) {
+    for (let last = 0; ;) {
       const rows = page.all(last) as unknown as readonly SourceRow[];
       for (const row of rows) {
         const { seed, digest, failure } = row;

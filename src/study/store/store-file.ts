@@ -6,16 +6,10 @@ import { SWEEP_RESULTS_FILE } from "../../run/store/result-folder.ts";
 import { hasJsonChecksum } from "./checksums.ts";
 import { STUDY_KEY } from "./plan-identity.ts";
 
-/** Opens a database with node:sqlite, suppressing the warning that Node 22 prints. */
+/** Loads node:sqlite only for commands that open a database. */
 export function openDatabase(path: string): DatabaseSync {
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  try {
-    const sqlite = process.getBuiltinModule("node:sqlite");
-    return new sqlite.DatabaseSync(path);
-  } finally {
-    process.emitWarning = emitWarning;
-  }
+  const sqlite = process.getBuiltinModule("node:sqlite");
+  return new sqlite.DatabaseSync(path);
 }
 
 // Schema. SQLite holds a million results in one portable file, is readable from any language, and keeps committed data if the process is

@@ -1,5 +1,5 @@
 /** A generator of valid V-Frames. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   DTYPE,
   type Frame,

@@ -1,6 +1,6 @@
 /** Generators of malformed frames, and the invariant that the decoder must keep for them. */
 import { crc32 } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encodeFrame } from "../../../sim/protocol/resonance/v-frames/encode.ts";
 import { Opener, Sealer } from "../../../sim/protocol/resonance/v-frames/encryption.ts";
 import { FrameError } from "../../../sim/protocol/resonance/v-frames/frame-error.ts";

@@ -143,7 +143,7 @@ let startMs = 1000;
 
 /** Kills and restarts one sweep until it completes. */
 async function round(out: string, expected: string, random: () => number): Promise<void> {
-  for (let kept = 0; ; ) {
+  for (let kept = 0; ;) {
     const sweeping = new Sweeping(out, 1 + Math.floor(random() * 2));
     const isEnough = kills >= killsWanted || performance.now() > untilMs;
     const isEarly = random() < EARLY;

@@ -2,7 +2,7 @@
  * Checks the V-Frame decoder's invariant on millions of malformed inputs (see src/tools/bench/hostile-frames.ts).
  * Usage: npm run bench -- vframe-soak [--cases 1000000] [--seed N]. On a violation it prints the input and exits with code 1.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decodeFrame } from "../../../sim/protocol/resonance/v-frames/decode.ts";
 import { FrameError } from "../../../sim/protocol/resonance/v-frames/frame-error.ts";
 import { hostileBytes, verdict } from "./hostile-frames.ts";
@@ -34,7 +34,15 @@ const judged = (bytes: Uint8Array) => {
   return wrong === undefined;
 };
 
-const result = fc.check(fc.property(hostileBytes, judged), { numRuns: cases, seed, endOnFailure: true });
+const { promise, resolve } = Promise.withResolvers<fc.RunDetails<[Uint8Array]>>();
+await fc.assert(fc.property(hostileBytes, judged), {
+  numRuns: cases,
+  seed,
+  endOnFailure: true,
+  noDefaultPlugins: true,
+  plugins: [() => ({ onAllRunsComplete: resolve })],
+});
+const result = await promise;
 console.log(
   JSON.stringify({
     soak: "vframe",

@@ -1,5 +1,5 @@
 /** The law of all table readers: a row is used, or a message names it, or the file is refused. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { type Diagnostic, diagnosticText } from "../../../models/base/diagnostics/diagnostic.ts";
 import { streamKey } from "../../../models/base/random.ts";
@@ -24,6 +24,7 @@ import { readPairs } from "../../../src/addons/text/encoders/pairs-file.ts";
 import { createQuestionSensor } from "../../../src/addons/text/models/sensor/question-sensor.ts";
 import { parseLinkLog } from "../../../src/input/links/link-tests.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
+import { checkProperty } from "../../support/properties.ts";
 
 const temporary = temporaryFolder();
 afterAll(() => temporary.remove());
@@ -224,9 +225,9 @@ describe("no row is dropped silently", () => {
 
   it.each(["logs", "signals", "positions", "event windows", "labels", "pairs", "tracks"] as const)(
     "broken twin: %s without the lines that start with #",
-    (name) => {
+    async (name) => {
       const read = (text: string) => READERS[name].read(text.replace(/^#.*/gm, ""));
-      expect(fc.check(law({ ...READERS[name], read }), runs).failed).toBe(true);
+      expect((await checkProperty(law({ ...READERS[name], read }), runs)).failed).toBe(true);
     },
   );
 });

@@ -1,5 +1,5 @@
 /** The reader, the filters, the rivals and the ground truth agree on what a log's messages and alarms are. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
@@ -208,12 +208,12 @@ describe("a message", () => {
     expect(Math.max(...texts.map(({ length }) => length))).toBe(1000);
   });
 
-  it("is distinct for each text and state, and urgent only as an alarm or its all-clear", () => {
+  it("is distinct for each text and state, and urgent only as an alarm or its all-clear", async () => {
     const row = fc.tuple(
       fc.constantFrom("", "info", "error"),
       fc.constantFrom("Hot 1", "Hot 2", "error: Hot 1", "Cold"),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { minLength: 2 }), (cells) => {
         const rows = cells.map((pair) => pair.join(","));
         const distinct = [...new Set(rows)];

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { temporaryFolder } from "../../../src/bundle/folders.ts";
 import { root } from "../../../src/tools/project.ts";
-import { OTHER_NODES } from "../configurations.ts";
+import { OLDEST_NODE } from "../configurations.ts";
 
 const { bin, engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const outputOf = (node: string, ...args: string[]): string =>
@@ -19,10 +19,9 @@ function sweepWith(node: string): readonly string[] {
   return outputOf(node, bin.resonance, "results", out).split("\n");
 }
 
-const [oldest] = OTHER_NODES;
-const version = outputOf(oldest, "--version");
-strictEqual(version, `${engines.node.replace(">=", "v")}.0`);
-const lines = sweepWith(oldest);
+const version = outputOf(OLDEST_NODE, "--version");
+strictEqual(version, `${engines.node.replace(">=", "v")}.0.0`);
+const lines = sweepWith(OLDEST_NODE);
 strictEqual(lines.length, 5); // a header, and two protocols with two seeds
 deepStrictEqual(lines, sweepWith(process.execPath));
 console.log(`same  ${version.padEnd(9)} a sweep with a guest`);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeEnvelope } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
 import { decodeBeacon, encodeBeacon } from "../../../sim/protocol/resonance/phase-locking/beacon.ts";
@@ -14,8 +14,8 @@ import { DISSECTOR, dissect, hex, sampleVFrames } from "./dissect.ts";
 const withLength = (text: string) => hex(Uint8Array.of(Buffer.byteLength(text), ...Buffer.from(text)));
 
 const text = fc.stringMatching(/^[a-zé温0-9 %-]{1,12}$/);
-const events = fc
-  .sample(
+const events = (
+  await fc.sample(
     fc.record({
       nodeId: text,
       timestampMs: fc.maxSafeInteger(),
@@ -27,7 +27,7 @@ const events = fc
     }),
     { seed: 1, numRuns: 40 },
   )
-  .map(encodeEvent);
+).map(encodeEvent);
 
 it("ships the dissector in the package", () => {
   expect(JSON.parse(read("package.json")).files).toContain(DISSECTOR);

@@ -1,6 +1,6 @@
 // `compareRuns` finds the first observable event (boot, frame, delivery …) at which two runs differ, by narrowing down time windows.
 // In its result, `first.here` is that event in each run, `first.before` the 3 preceding ones, and `only` the nodes unique to each run.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ComparedRun, compareRuns, type RunComparison } from "../../../src/features/diff/compare-runs.ts";
 import { type Observable, observableDocument } from "../../../src/features/diff/observable.ts";
@@ -93,7 +93,7 @@ describe("two runs", () => {
     expect(metrics!.map(({ metric }) => metric)).not.toContain("energyJ");
   });
 
-  it("first differ where an exhaustive comparison finds it, for any number of windows", () => {
+  it("first differ where an exhaustive comparison finds it, for any number of windows", async () => {
     const sets = [[], ["protocols.deadband.delta=3 Hz"]];
     const [all, other] = sets.map((set) =>
       allEvents(set, "deadband").map((one) => JSON.stringify(observableDocument(one))),
@@ -109,7 +109,7 @@ describe("two runs", () => {
     });
     const expected = parts.filter((part) => part !== undefined).sort((x, y) => x.atUs - y.atUs)[0];
     // `windows`: time windows per search step. A window with at most `few` events is compared directly.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.constantFrom(0, 1, 5, 50, 1e6), (windows, few) => {
         const { first } = outcome(sideOf("deadband", sets[0]), sideOf("deadband", sets[1]), {
           windows: windows + 1,

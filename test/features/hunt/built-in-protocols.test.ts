@@ -25,10 +25,12 @@ describe("the scenarios in scenarios/hunt", () => {
     expect(new Set(all.map(({ radio }) => radio.kind))).toEqual(new Set(["link", ...Object.keys(radioCatalogue)]));
   });
 
-  it.each(readdirSync(FOLDER))("%s: two seeded trials find nothing", (file) => {
+  it.each(readdirSync(FOLDER))("%s: two seeded trials find nothing", async (file) => {
     const space = new SearchSpace(load(file));
-    const judged = [0, 1].map((index) =>
-      judgeTrial(drawTrial(space, "ci", index), { file: resolve(FOLDER, file), set: [] }),
+    const judged = await Promise.all(
+      [0, 1].map(async (index) =>
+        judgeTrial(await drawTrial(space, "ci", index), { file: resolve(FOLDER, file), set: [] }),
+      ),
     );
     // `refused` is the reason why a trial's scenario is invalid.
     expect(judged.flatMap(({ failures, refused }) => refused ?? failures)).toEqual([]);

@@ -83,7 +83,7 @@ describe("a hunt with in-process workers", () => {
     const serve = createTaskServer();
     return threadHere(async (job, post) => {
       await beforeJob(job);
-      post(serve(job));
+      post(await serve(job));
     });
   }
   beforeAll(() => useAsWorker(workerHere));

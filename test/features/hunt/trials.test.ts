@@ -26,23 +26,23 @@ const BASE = {
 };
 
 /** Draws the first `count` trials of the hunt with seed "1", for `BASE` with these changes. */
-function draw(changes: object, { count, ...options }) {
+async function draw(changes: object, { count, ...options }) {
   const space = new SearchSpace(loadScenario(JSON.parse(JSON.stringify({ ...BASE, ...changes })), options));
-  const trials = Array.from({ length: count }, (_, index) => drawTrial(space, "1", index));
+  const trials = await Array.fromAsync({ length: count }, (_, index) => drawTrial(space, "1", index));
   return { space, trials, refused: () => trials.filter((trial) => space.build(trial) === undefined).length };
 }
 
 const distinct = (values: unknown[]) => [...new Set(values)].sort();
 const endUs = (fault) => parseTimeUs(fault.at) + parseTimeUs(fault.for ?? "0 s");
 
-describe("trials", () => {
-  const { space, trials } = draw({}, { count: 200 });
+describe("trials", async () => {
+  const { space, trials } = await draw({}, { count: 200 });
   const faults = trials.flatMap((trial) => trial.faults ?? []);
 
-  it("depend only on the seed and their index", () => {
-    const fresh = draw({}, { count: 0 }).space;
-    for (const index of [150, 7, 0]) expect(drawTrial(fresh, "1", index)).toEqual(trials[index]);
-    expect(drawTrial(space, "2", 0)).not.toEqual(trials[0]);
+  it("depend only on the seed and their index", async () => {
+    const fresh = (await draw({}, { count: 0 })).space;
+    for (const index of [150, 7, 0]) expect(await drawTrial(fresh, "1", index)).toEqual(trials[index]);
+    expect(await drawTrial(space, "2", 0)).not.toEqual(trials[0]);
     expect(distinct(trials.map(({ seed }) => seed))).toHaveLength(trials.length);
   });
 
@@ -82,12 +82,12 @@ describe("trials", () => {
     expect(distinct(permanent.map(({ who }) => who.length))).toEqual([1]);
   });
 
-  it("keep the scenario's recovery phase, unless it leaves no time for faults", () => {
-    const own = draw({ check: { recovery: "598 s", eventBudget: 9000 } }, { count: 30 });
+  it("keep the scenario's recovery phase, unless it leaves no time for faults", async () => {
+    const own = await draw({ check: { recovery: "598 s", eventBudget: 9000 } }, { count: 30 });
     expect(own.trials[0].check).toEqual({ recovery: "598 s", eventBudget: 9000 });
     expect(Math.max(...own.trials.flatMap((trial) => trial.faults ?? []).map(endUs))).toBeLessThan(2e6);
     expect(own.refused()).toBe(0);
-    expect(() => draw({ check: { recovery: "10 min" } }, { count: 1 })).toThrow(ScenarioError);
+    await expect(draw({ check: { recovery: "10 min" } }, { count: 1 })).rejects.toThrow(ScenarioError);
   });
 
   it("draw only valid strengths", () => {
@@ -97,8 +97,8 @@ describe("trials", () => {
     expect(space.build({ ...trials[0], faults: all })).toBeDefined();
   });
 
-  it("take settings from the sweep, without its exceptions, and one protocol each", () => {
-    const { trials } = draw(
+  it("take settings from the sweep, without its exceptions, and one protocol each", async () => {
+    const { trials } = await draw(
       {
         protocols: { "send-all": null, mqtt: null },
         expect: ["mqtt: deliveryRatio > 1 %", "transmissions > 0"],
@@ -124,16 +124,16 @@ describe("trials", () => {
     expect(trials.some((trial) => "sweep" in trial)).toBe(false);
   });
 
-  it("avoid invalid swept values, and otherwise leave the error to judgeTrial", () => {
-    expect(draw({ sweep: { "radio.txPower": ["0 dBm", "30 dBm"] } }, { count: 20 }).refused()).toBeLessThan(3);
-    expect(judgeTrial(draw({ radio: { txPower: "30 dBm" } }, { count: 1 }).trials[0]).refused).toContain(
+  it("avoid invalid swept values, and otherwise leave the error to judgeTrial", async () => {
+    expect((await draw({ sweep: { "radio.txPower": ["0 dBm", "30 dBm"] } }, { count: 20 })).refused()).toBeLessThan(3);
+    expect(judgeTrial((await draw({ radio: { txPower: "30 dBm" } }, { count: 1 })).trials[0]).refused).toContain(
       "radio.txPower",
     );
   });
 
-  it("include the scenario's own faults in some, and keep the nodes that it names", () => {
+  it("include the scenario's own faults in some, and keep the nodes that it names", async () => {
     const own = { who: "node-7", every: "1 min", for: "5 s" };
-    const { trials, refused } = draw({ faults: [own], routing: "known" }, { count: 12 });
+    const { trials, refused } = await draw({ faults: [own], routing: "known" }, { count: 12 });
     expect(distinct(trials.map((trial) => trial.faults?.[0].every === own.every))).toEqual([false, true]);
     expect(Math.min(...trials.map(({ nodes }) => nodes.count))).toBe(7);
     expect(refused()).toBe(0);
@@ -146,9 +146,9 @@ describe("trials", () => {
     ["no snapshots", {}, ["lost"]],
     ["snapshots", { snapshot: () => 0, restore() {} }, ["kept", "lost"]],
     ["a broken restore", { snapshot: () => 0, restore: failing }, ["kept", "lost"]],
-  ])("keep a user protocol's memory across reboots only if it has snapshots: %s", (_, handlers, memories) => {
+  ])("keep a user protocol's memory across reboots only if it has snapshots: %s", async (_, handlers, memories) => {
     const mine = defineProtocol({ summary: "Does nothing.", node: () => handlers });
-    const { trials } = draw({ nodes: { count: 2 }, protocols: {} }, { count: 40, protocols: { mine } });
+    const { trials } = await draw({ nodes: { count: 2 }, protocols: {} }, { count: 40, protocols: { mine } });
     expect(distinct(trials.flatMap((trial) => trial.faults ?? []).flatMap(({ memory }) => memory ?? []))).toEqual(
       memories,
     );
@@ -173,18 +173,18 @@ describe("trials", () => {
         protocols: { asking: { who: "gateway", weights: 256 } },
       },
     ],
-  ])("are small and valid with %s", (_, changes) => {
-    const { trials, refused } = draw(changes, { count: 10 });
+  ])("are small and valid with %s", async (_, changes) => {
+    const { trials, refused } = await draw(changes, { count: 10 });
     expect(Math.max(...trials.map(({ nodes }) => nodes.count))).toBeLessThan(30);
     expect(refused()).toBe(0);
   });
 
-  it("keep a network from a file, also one named in an override", () => {
+  it("keep a network from a file, also one named in an override", async () => {
     const directory = mkdtempSync(join(tmpdir(), "trials-"));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     writeFileSync(join(directory, "links.txt"), "gateway pump\npump fan\n");
     const set = [`topology={ kind: file, path: ${JSON.stringify(relative(".", join(directory, "links.txt")))} }`];
-    const { trials, refused } = draw({ nodes: {} }, { count: 15, directory, set });
+    const { trials, refused } = await draw({ nodes: {} }, { count: 15, directory, set });
     expect(trials[0].topology.path).toBe("links.txt");
     expect(distinct(trials.flatMap((trial) => trial.faults ?? []).flatMap(({ who }) => who))).toEqual([
       "fan",

@@ -10,8 +10,6 @@ import { projectFiles, read, root } from "../../../src/tools/project.ts";
 
 const run = promisify(execFile);
 const isWindows = process.platform === "win32";
-/** The development dependency with the version of fast-check that the library's guide installs. */
-const GUIDE_FAST_CHECK = `fast-check-${/^npm install .* fast-check@(\d+)$/m.exec(read("docs/guides/library.md"))![1]}`;
 const COPY = { recursive: true };
 const AUTHOR = ["-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"];
 
@@ -73,7 +71,7 @@ function npmWith(cache: string): Npm {
   return (folder, ...words) => run("npm", words, { cwd: folder, env, shell: isWindows });
 }
 
-/** Installs the package in a project like that of `npm init -y`, with only its declared dependencies and the guide's fast-check. */
+/** Installs the package in a project like that of `npm init -y`, with only its declared dependencies and fast-check. */
 async function install(npm: Npm, folder: string, what: string): Promise<void> {
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "package.json"), '{ "name": "user", "version": "1.0.0", "type": "commonjs" }');
@@ -81,6 +79,6 @@ async function install(npm: Npm, folder: string, what: string): Promise<void> {
   for (const name of [...Object.keys(JSON.parse(read("package.json")).dependencies), "fast-check"]) {
     const link = join(folder, "node_modules", name);
     mkdirSync(dirname(link), { recursive: true });
-    symlinkSync(join(root, "node_modules", name === "fast-check" ? GUIDE_FAST_CHECK : name), link, "junction");
+    symlinkSync(join(root, "node_modules", name), link, "junction");
   }
 }

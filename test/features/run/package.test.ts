@@ -65,7 +65,7 @@ const ENTRY = "../../../src/index.mjs";
 
 describe("the library in a clone", () => {
   it("is imported by its package name, without a build", () => {
-    const typescript = ["--input-type=module-typescript", "--disable-warning=ExperimentalWarning"];
+    const typescript = ["--input-type=module-typescript"];
     expect(node(root, ...typescript, "--eval", PROGRAM, "", scenario)).toEqual(programOutput);
   });
 
@@ -131,7 +131,7 @@ describe("the library installed as a package", () => {
     // `claiming` fakes the Node version.
     const { status, stderr } = node(folder, ...claiming("20.20.2"), "old.mjs");
     expect(status).toBe(1);
-    expect(stderr).toContain("\nError: resonance-sim needs Node 22.19 or newer; this is 20.20.2.\n");
+    expect(stderr).toContain("\nError: resonance-sim needs Node 26 or newer; this is 20.20.2.\n");
   });
 
   it("runs the guide's sample, which is at most 12 lines long", () => {
@@ -229,7 +229,7 @@ describe("the package's dependencies", () => {
   it("are fewer than 26 packages and 50 MB", () => {
     expect(paths).toContain("node_modules/dejavu-fonts-ttf");
     expect(paths.length).toBeLessThan(26);
-    const here = paths.filter((path) => !path.startsWith("node_modules/node-") && existsSync(join(root, path)));
+    const here = paths.filter((path) => existsSync(join(root, path)));
     const sizes = here.flatMap((path) => filesIn(join(root, path))).map((path) => statSync(path).size);
     expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(50e6);
   });

@@ -6,7 +6,7 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { codeIdentity } from "../../../src/bundle/code-identity.ts";
 import { loadStoredStudy, openResults } from "../../../src/features/stored-sweep/stored-study.ts";
@@ -58,7 +58,7 @@ describe("results with the same key in several stores", () => {
     // `simulation` picks one of the 9 simulations: 3 arms × 3 seeds.
     const result = fc.record({ simulation: fc.nat(8), outcome: fc.constantFrom("right", "right", "wrong", "failed") });
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.array(result, { maxLength: 8 }), { minLength: 2, maxLength: 4 }), async (parts) => {
+      fc.property(fc.array(fc.array(result, { maxLength: 8 }), { minLength: 2, maxLength: 4 }), async (parts) => {
         const stores = await Promise.all(parts.map(storeOf));
         const outcomes = [];
         for (const order of [stores, [...stores].reverse(), [...stores, ...stores]]) {

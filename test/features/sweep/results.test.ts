@@ -7,7 +7,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parquetReadObjects } from "hyparquet";
 import { afterAll, describe, expect, it } from "vitest";
 import { openResults } from "../../../src/features/stored-sweep/stored-study.ts";
@@ -46,7 +46,7 @@ describe("the list of a sweep's results", () => {
     const expected = Object.keys(EXPORT_FORMATS).map((form) => exported(whole, form).toString("latin1"));
     whole.close();
     await fc.assert(
-      fc.asyncProperty(fc.infiniteStream(fc.nat(1000)), fc.integer({ min: 1, max: 7 }), async (order, batchSize) => {
+      fc.property(fc.iterator(fc.nat(1000)), fc.integer({ min: 1, max: 7 }), async (order, batchSize) => {
         const store = await SweepStore.open(newPath());
         store.plan(madeCells(3), PLANNED);
         const all = [...store.missing(PLANNED.code, seeds, 1)].map(({ seed, arms }) => {

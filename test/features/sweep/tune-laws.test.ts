@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { crc32 } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
@@ -109,10 +109,10 @@ async function repeatsFigures(row: StudyRow, tuner = tune): Promise<string[]> {
 /** Each test derives a seed from its name. With the common one, all would draw the same protocol and radio. */
 async function expectLaw(law: (row: StudyRow) => Promise<string[]>, levels: Levels) {
   const seed = (fc.readConfigureGlobal().seed ?? Date.now()) ^ crc32(expect.getState().currentTestName!);
-  const property = fc.asyncProperty(arbitraryStudyRow(levels), async (row) => {
+  const property = fc.property(arbitraryStudyRow(levels), async (row) => {
     expect(await law(row)).toEqual([]);
   });
-  await fc.assert(property, { seed, numRuns: CASES, unbiased: true });
+  await fc.assert(property, { seed, numRuns: CASES, plugins: [fc.unbiased()] });
 }
 
 describe.each(Object.entries(FEATURES))("with %s", (_, levels) => {

@@ -1,5 +1,5 @@
 // The common faults are a standard set for any scenario: a gateway outage, jamming and the loss of a relay.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { commonFaults } from "../../../src/features/variations/common-faults.ts";
 
@@ -22,8 +22,8 @@ function leavesRecoveryTime(faults, durationS) {
   );
 }
 
-it("leaves time to recover after each fault, for any run duration", () => {
-  fc.assert(
+it("leaves time to recover after each fault, for any run duration", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 60, max: 400 * DAY_S }), fc.boolean(), (durationS, hasRelays) => {
       for (const { faults, occurrences } of commonFaults(durationS, { gateways: 1, hasRelays })) {
         expect(new Set(faults.map(({ at }) => at)).size).toBe(occurrences);

@@ -1,7 +1,7 @@
 // Compute time on a processor: its wake-up time plus the longer of arithmetic and memory transfer (a roofline model).
 // `modelBytes` are a neural network's weights; the third argument of `workDurationUs` is the number of samples in one call.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_SCOPES } from "../../../models/accelerator/accelerator-model.ts";
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
@@ -30,8 +30,8 @@ const processor: fc.Arbitrary<Processor> = fc.record({
 type Duration = (work: Work, processor: Processor) => number;
 
 /** @throws if more work takes less time, zero work takes time, or two calls are faster than one combined call */
-function checkLaws(duration: Duration): void {
-  fc.assert(
+async function checkLaws(duration: Duration): Promise<void> {
+  await fc.assert(
     fc.property(work, work, processor, (a, b, by) => {
       const both = { operations: a.operations + b.operations, bytes: a.bytes + b.bytes };
       const taken = duration(a, by);
@@ -56,8 +56,8 @@ describe("the roofline model with wake-up time", () => {
       (w, by) => workDurationUs({ operations: 0, bytes: Math.min(w.operations, w.bytes) }, by),
     ],
     ["returns fractional µs", (w, by) => workDurationUs(w, by) * 1.5],
-  ])("fails its laws if it %s", (_, twin) => {
-    expect(() => checkLaws(twin)).toThrow();
+  ])("fails its laws if it %s", async (_, twin) => {
+    await expect(() => checkLaws(twin)).rejects.toThrow();
   });
 
   it("is bound by arithmetic or by memory, whichever is slower", () => {

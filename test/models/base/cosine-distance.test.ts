@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { cosineDistance } from "../../../models/base/cosine-distance.ts";
 
@@ -21,8 +21,8 @@ test("a zero vector is at distance 0 from itself and 1 from any other", () => {
   expect(cosineDistance(int8([0, 5]), int8([0, 0]))).toBe(1);
 });
 
-test("is symmetric, in [0, 2], zero for equal vectors, and matches the textbook formula", () => {
-  fc.assert(
+test("is symmetric, in [0, 2], zero for equal vectors, and matches the textbook formula", async () => {
+  await fc.assert(
     fc.property(trits(24), trits(24), (a, b) => {
       const distance = cosineDistance(a, b);
       expect(distance).toBe(cosineDistance(b, a));

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   cos,
@@ -64,8 +64,8 @@ describe("maths", () => {
     expect(fromDecibel(30)).toBe(1000);
   });
 
-  it("follows the laws of decibels", () => {
-    fc.assert(
+  it("follows the laws of decibels", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -200, max: 200, noNaN: true }), (decibel) => {
         expect(toDecibel(fromDecibel(decibel))).toBeCloseTo(decibel, 10);
         expect(fromDecibel(decibel + 10) / fromDecibel(decibel)).toBeCloseTo(10, 10);
@@ -73,9 +73,9 @@ describe("maths", () => {
     );
   });
 
-  it("makes finite deviates of any draws in [0, 1)", () => {
+  it("makes finite deviates of any draws in [0, 1)", async () => {
     const draw = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(draw, draw, (u, v) => {
         expect(Number.isFinite(normalFromUniforms(u, v))).toBe(true);
         expect(exponentialFromUniform(u, 2)).toBeGreaterThanOrEqual(0);
@@ -106,7 +106,7 @@ describe("a CPU without FMA", () => {
     const here = digests("");
     const older = digests("glibc.cpu.hwcaps=-FMA,-AVX2,-FMA4");
     expect(older.ours).toBe(here.ours);
-    // Negative control: the Math.pow of Node 24 depends on FMA.
-    if (process.versions.node.startsWith("24.")) expect(older.engine).not.toBe(here.engine);
+    // Negative control: Node's Math.pow depends on FMA.
+    expect(older.engine).not.toBe(here.engine);
   });
 });

@@ -1,14 +1,15 @@
 // NameIndex is an open-addressing hash table from names to their array indices; it reads the names through a callback.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { NameIndex } from "../../../models/base/name-index.ts";
+import { checkProperty } from "../../support/properties.ts";
 
 const similarName = fc.integer({ min: 0, max: 300 }).map((n) => `node-${n}`);
 const anyName = fc.oneof(similarName, fc.string({ unit: "grapheme" }));
 
-test("looks up names like a Map", () => {
-  fc.assert(
+test("looks up names like a Map", async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(anyName, { maxLength: 200 }), fc.array(anyName), (known, queries) => {
       const index = NameIndex.of(known.length, (at) => known[at]);
       const map = new Map(known.map((name, at) => [name, at]));
@@ -43,13 +44,15 @@ class FaultyIndex extends NameIndex {
 const names = fc.uniqueArray(similarName, { minLength: 1, maxLength: 60 });
 const turns = fc.array(fc.nat(1000), { maxLength: 300 });
 
-test("agrees with a Map through insertions and removals", () => {
-  fc.assert(fc.property(names, turns, (known, order) => isLikeMap(new NameIndex((at) => known[at]), known, order)));
+test("agrees with a Map through insertions and removals", async () => {
+  await fc.assert(
+    fc.property(names, turns, (known, order) => isLikeMap(new NameIndex((at) => known[at]), known, order)),
+  );
 });
 
-test("the comparison fails for an index that clears a slot without repair", () => {
+test("the comparison fails for an index that clears a slot without repair", async () => {
   const property = fc.property(names, turns, (known, order) =>
     isLikeMap(new FaultyIndex((at) => known[at]), known, order),
   );
-  expect(fc.check(property, { numRuns: 200 }).failed).toBe(true);
+  expect((await checkProperty(property, { numRuns: 200 })).failed).toBe(true);
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   count,
@@ -50,8 +50,8 @@ describe("share formatting", () => {
     expect(formatShare(share, decimals)).toBe(text);
   });
 
-  it("never prints a share below 100 % as 100, in a sentence or in a table", () => {
-    fc.assert(
+  it("never prints a share below 100 % as 100, in a sentence or in a table", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -7.5, max: 0, noNaN: true }), (exponent) => {
         const share = 1 - 10 ** exponent;
         const value = 100 * share;

@@ -1,6 +1,6 @@
 // Each quantity is quantised to one of `steps` values, `step` apart from `low`; `numberOf` packs one reading of each into a safe integer.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { maxStepsPerQuantity, PackedQuantities } from "../../../models/base/packed-quantities.ts";
 
@@ -16,9 +16,9 @@ const several = fc
   .map((all) => new PackedQuantities(all.map((one) => ({ ...one, range: [one.low, one.low + one.step * one.steps] }))));
 
 describe("several quantities packed into one number", () => {
-  it("round-trip exactly at step resolution", () => {
-    fc.assert(
-      fc.property(several, fc.infiniteStream(fc.double({ min: 0, max: 0.999, noNaN: true })), (quantities, draws) => {
+  it("round-trip exactly at step resolution", async () => {
+    await fc.assert(
+      fc.property(several, fc.iterator(fc.double({ min: 0, max: 0.999, noNaN: true })), (quantities, draws) => {
         const readings = quantities.all.map(
           ({ low, step, steps }) => low + step * Math.floor(draws.next().value * steps),
         );

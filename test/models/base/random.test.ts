@@ -1,7 +1,7 @@
 // The counter-based RNG: a draw is a pure function of a key and an ordinal (the draw's index). `streamKey(seed, purpose)` gives a key.
 // `uniformAt(key, time, repeat)` uses a time as the ordinal, with a repeat index for further draws in the same microsecond.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   bits32,
@@ -114,9 +114,9 @@ describe("draws", () => {
     expect(Math.abs(r)).toBeLessThan(CORRELATION_LIMIT);
   });
 
-  it("lie in [0, 1), are repeatable, and distinguish ordinals beyond 32 bits", () => {
+  it("lie in [0, 1), are repeatable, and distinguish ordinals beyond 32 bits", async () => {
     const key = streamKey(SEED, "boot");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat({ max: Number.MAX_SAFE_INTEGER }), (ordinal) => {
         const u = uniform(key, ordinal);
         expect(u).toBeGreaterThanOrEqual(0);
@@ -146,8 +146,8 @@ describe("repeated draws at one instant", () => {
     return times.flatMap((timeUs) => [0, 1, 2, 511, 512, 2 ** 31].map((repeat) => draw(key, timeUs, repeat)));
   }
 
-  it("equal uniform() for repeat 0, and differ for each further repeat", () => {
-    fc.assert(
+  it("equal uniform() for repeat 0, and differ for each further repeat", async () => {
+    await fc.assert(
       fc.property(instants, fc.integer({ min: 1, max: 2 ** 32 - 1 }), (timeUs, repeat) => {
         const u = uniformAt(key, timeUs, repeat);
         expect(uniformAt(key, timeUs, 0)).toBe(uniform(key, timeUs));
@@ -171,8 +171,8 @@ describe("repeated draws at one instant", () => {
     return draws.every((draw, i) => draw === uniformAt(keys[from + i]!, timeUs, repeat));
   }
 
-  it("are the same when batched over several keys", () => {
-    fc.assert(
+  it("are the same when batched over several keys", async () => {
+    await fc.assert(
       fc.property(someKeys, fc.nat(), instants, fc.nat(3), (keys, pick, timeUs, repeat) => {
         const batch = { keys, from: pick % keys.length, timeUs, repeat };
         expect(batchMatches({ ...batch, batchTimeUs: timeUs })).toBe(true);
@@ -210,14 +210,14 @@ describe("keys", () => {
     expect(streamKey("a", "node")).not.toEqual(streamKey("a", "boot"));
   });
 
-  it("differ for different seeds, including non-ASCII ones", () => {
+  it("differ for different seeds, including non-ASCII ones", async () => {
     const seed = fc.string({ unit: "binary" });
     const areApart = (one: string, other: string) => show(streamKey(one, "node")) !== show(streamKey(other, "node"));
     expect(areApart("Gdańsk", "GdaDsk")).toBe(true);
-    fc.assert(fc.property(seed, seed, (one, other) => areApart(one, other) === (one !== other)));
+    await fc.assert(fc.property(seed, seed, (one, other) => areApart(one, other) === (one !== other)));
     // Letters 256 apart share the byte that seedrandom keeps.
     const letter = fc.integer({ min: 0x100, max: 0xd7ff });
-    fc.assert(
+    await fc.assert(
       fc.property(seed, letter, (start, code) =>
         areApart(start + String.fromCharCode(code), start + String.fromCharCode(code - 0x100)),
       ),
@@ -230,9 +230,9 @@ describe("keys", () => {
     expect(setupStream("hall-1", "placement")()).toBe(0.6889451467947385);
   });
 
-  it("differ for names with a common prefix or trailing NULs", () => {
+  it("differ for names with a common prefix or trailing NULs", async () => {
     const parent = streamKey(SEED, "node");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), fc.string({ minLength: 1 }), (name, more) => {
         expect(deriveKey(parent, name)).not.toEqual(deriveKey(parent, name + more));
         expect(deriveKey(parent, name)).not.toEqual(deriveKey(parent, `${name}\0`));
@@ -248,9 +248,9 @@ describe("keys", () => {
     expect(deriveKey(parent, "a")).not.toEqual(deriveKey(parent, "a\0"));
   });
 
-  it("derived from a and then b differ from those derived from ab", () => {
+  it("derived from a and then b differ from those derived from ab", async () => {
     const parent = streamKey(SEED, "node");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ minLength: 1 }), fc.string({ minLength: 1 }), (a, b) => {
         expect(deriveKey(deriveKey(parent, a), b)).not.toEqual(deriveKey(parent, a + b));
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { roundForText, shortestFloat32Decimal } from "../../../models/base/reading-precision.ts";
 
@@ -18,20 +18,20 @@ describe("roundForText", () => {
     expect([0, 2, 5].map((decimals) => roundForText(0.1004, decimals))).toEqual([0, 0.1, 0.1004]);
   });
 
-  it("keeps readings of up to six significant digits unchanged", () => {
-    fc.assert(fc.property(logged, (reading) => roundForText(reading) === reading));
+  it("keeps readings of up to six significant digits unchanged", async () => {
+    await fc.assert(fc.property(logged, (reading) => roundForText(reading) === reading));
   });
 });
 
 describe("shortestFloat32Decimal", () => {
-  it("recovers the original reading, so that threshold comparisons are unchanged", () => {
+  it("recovers the original reading, so that threshold comparisons are unchanged", async () => {
     expect(Math.fround(0.1)).toBeGreaterThan(0.1);
     expect(shortestFloat32Decimal(Math.fround(0.1))).toBe(0.1);
-    fc.assert(fc.property(logged, (reading) => shortestFloat32Decimal(Math.fround(reading)) === reading));
+    await fc.assert(fc.property(logged, (reading) => shortestFloat32Decimal(Math.fround(reading)) === reading));
   });
 
-  it("round-trips any float32", () => {
-    fc.assert(
+  it("round-trips any float32", async () => {
+    await fc.assert(
       fc.property(fc.float({ noNaN: true }), (single) => Math.fround(shortestFloat32Decimal(single)) === single),
       { numRuns: 1000 },
     );

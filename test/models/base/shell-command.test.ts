@@ -3,7 +3,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { shellCommand, shellQuote } from "../../../models/base/shell-command.ts";
 import { printable } from "../../../reports/terminal-text.ts";
@@ -17,14 +17,14 @@ const wordsOf = (units: readonly string[]) =>
   fc.sample(fc.string({ unit: fc.constantFrom(...units), maxLength: 6 }), { seed: 1, numRuns: 500 });
 
 const SPECIAL = [..."a7 '\"`$\\(){}[]<>|&;*?~#!=%-,°€"];
-const NAMES = ["", "$(echo x)", "my log.csv", "</script>", "=ls", ...wordsOf(SPECIAL)];
+const NAMES = ["", "$(echo x)", "my log.csv", "</script>", "=ls", ...(await wordsOf(SPECIAL))];
 
 itInPosixShell("a quoted command is read back by a shell as the same words", () => {
   expect(readBy("sh", shellCommand(PRINT, ...NAMES))).toEqual(NAMES);
 });
 
-itInPosixShell("keeps control characters through terminal output", () => {
-  const words = wordsOf([...SPECIAL, ..."\n\t\r\u001b\u007f\u009b"]);
+itInPosixShell("keeps control characters through terminal output", async () => {
+  const words = await wordsOf([...SPECIAL, ..."\n\t\r\u001b\u007f\u009b"]);
   expect(readBy("bash", printable(shellCommand(PRINT, ...words)))).toEqual(words);
 });
 

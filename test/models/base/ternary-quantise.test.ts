@@ -1,7 +1,7 @@
 // Quantisation of a real vector to trits (−1, 0, 1). Components become 0 below k standard deviations (`quantiseByDeviation`),
 // or if they are among a given share of the smallest (`quantiseByQuantile`).
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { erfc } from "../../../models/base/maths.ts";
 import { quantiseByDeviation, quantiseByQuantile } from "../../../models/encoder/quantise.ts";
@@ -75,8 +75,8 @@ describe("on Gaussian components", () => {
 
 const components = fc.array(fc.double({ min: -1e3, max: 1e3, noNaN: true }), { minLength: 1, maxLength: 50 });
 
-test("signs are kept, and only the smallest components are zeroed", () => {
-  fc.assert(
+test("signs are kept, and only the smallest components are zeroed", async () => {
+  await fc.assert(
     fc.property(components, fc.double({ min: 0, max: 1, noNaN: true }), (vector, part) => {
       for (const trits of [quantiseByDeviation(vector, part), quantiseByQuantile(vector, part)]) {
         const kept = vector.filter((_, i) => trits[i] !== 0).map(Math.abs);
@@ -95,8 +95,8 @@ test("the quantile rule zeroes ⌊sparsity·n⌋ components of different sizes",
   expect([...quantiseByQuantile(vector, 1)].every((x) => x === 0)).toBe(true);
 });
 
-test("bipolar vectors pass unchanged", () => {
-  fc.assert(
+test("bipolar vectors pass unchanged", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.constantFrom(-1, 1), { minLength: 1 }),
       fc.double({ min: 0, max: 0.99, noNaN: true }),

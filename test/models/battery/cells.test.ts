@@ -1,6 +1,6 @@
 // Battery cells modelled from their data sheets. Temperatures are in °C, `cutOff` in V and charges in C (1 mAh = 3.6 C).
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WORST_CASE_USABLE_SHARE } from "../../../models/battery/battery.ts";
 import {
@@ -12,6 +12,7 @@ import {
 } from "../../../models/battery/cell-model.ts";
 import { cells } from "../../../models/battery/cells.ts";
 import { checkBatteryLaws } from "../../support/laws/battery.ts";
+import { checkProperty } from "../../support/properties.ts";
 import { loads } from "./loads.ts";
 
 const AGEING = { selfDischarge: 0.01, shelfLife: 3650 };
@@ -33,9 +34,9 @@ const cutOffError = ({ found, limit }: { found: string; limit: string }) =>
   });
 
 describe("named cells", () => {
-  it.each(Object.keys(cells) as (keyof typeof cells)[])("%s obeys the battery laws", (kind) => {
+  it.each(Object.keys(cells) as (keyof typeof cells)[])("%s obeys the battery laws", async (kind) => {
     const battery = cells[kind].build({ temperature: undefined, cutOff: undefined, ...AGEING, solar: undefined });
-    fc.assert(fc.property(loads, (profile) => checkBatteryLaws(battery, profile)));
+    await fc.assert(fc.property(loads, (profile) => checkBatteryLaws(battery, profile)));
   });
 
   it("have the capacities in their data sheets", () => {
@@ -78,7 +79,7 @@ describe("named cells", () => {
     expect(mAh("lipo-500", { cutOff: 3.4 }) / 500).toBeCloseTo(0.982, 3);
   });
 
-  it("never deliver more charge at a higher cut-off", () => {
+  it("never deliver more charge at a higher cut-off", async () => {
     const volts = fc.double({ min: 0.5, max: 2.9, noNaN: true });
     const kinds = fc.constantFrom<keyof typeof cells>(
       "cr2032",
@@ -89,9 +90,9 @@ describe("named cells", () => {
     );
     const neverRises = (usable: (kind: keyof typeof cells, cutOff: number) => number) =>
       fc.property(kinds, volts, volts, (kind, a, b) => usable(kind, Math.min(a, b)) >= usable(kind, Math.max(a, b)));
-    fc.assert(neverRises((kind, cutOff) => mAh(kind, { cutOff })));
+    await fc.assert(neverRises((kind, cutOff) => mAh(kind, { cutOff })));
     // Negative control: the property fails for the mirrored discharge curves, so they are not flat.
-    expect(fc.check(neverRises((kind, cutOff) => mAh(kind, { cutOff: 3.4 - cutOff }))).failed).toBe(true);
+    expect((await checkProperty(neverRises((kind, cutOff) => mAh(kind, { cutOff: 3.4 - cutOff })))).failed).toBe(true);
   });
 
   it("interpolate their curves linearly, and clamp beyond the ends", () => {

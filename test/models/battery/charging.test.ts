@@ -1,7 +1,7 @@
 // Rechargeable batteries of 7200 C (2000 mAh). The kinetic model (KiBaM) has an available well and a bound well that refills it.
 // `loads` and `flows` are random current profiles; in `flows`, a negative current charges. The laws are invariants that throw if violated.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type BatteryModel, createFullState } from "../../../models/battery/battery.ts";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
@@ -23,15 +23,15 @@ const batteries = {
 };
 
 describe.each(Object.entries(batteries))("a battery that is charged: %s", (_name, battery) => {
-  it("conserves charge for any load and charging profile", () => {
-    fc.assert(
+  it("conserves charge for any load and charging profile", async () => {
+    await fc.assert(
       fc.property(flows, (profile) => checkChargingLaws(battery, profile)),
       { numRuns: 300 },
     );
   });
 
-  it("obeys the battery laws when not charging", () => {
-    fc.assert(fc.property(loads, (profile) => checkBatteryLaws(battery, profile)));
+  it("obeys the battery laws when not charging", async () => {
+    await fc.assert(fc.property(loads, (profile) => checkBatteryLaws(battery, profile)));
   });
 
   it("rejects a negative current in every operation", () => {
@@ -64,8 +64,8 @@ describe("the predictions of a battery", () => {
   });
   const probeA = fc.integer({ min: -60, max: 10 }).map((tenthsOfDecade) => 10 ** (tenthsOfDecade / 10));
 
-  it.each(rechargeable)("agree with stepping after any draws, rests and charges: %s", (_kind, model) => {
-    fc.assert(
+  it.each(rechargeable)("agree with stepping after any draws, rests and charges: %s", async (_kind, model) => {
+    await fc.assert(
       fc.property(settings, flows, probeA, (values, profile, currentA) =>
         checkPredictions(model.build(values, { supplyV: 3 }), profile, currentA),
       ),

@@ -2,7 +2,7 @@
 // Its state is [total charge, height gap between the wells]. `drawn(battery, state, amperes, seconds)` returns the state after a load.
 // The battery laws are invariants that throw if violated, checked here on random load profiles (`loads`).
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type BatteryModel, createFullState, type Load } from "../../../models/battery/battery.ts";
 import { createKibam, kibam } from "../../../models/battery/kibam.ts";
@@ -45,10 +45,10 @@ const step = ({ mA, minutes = 1 }: { mA: number; minutes?: number }): Load => ({
 });
 
 describe("the kinetic battery model", () => {
-  it("obeys the battery laws", () => {
-    fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createKibam(rao), profile)));
-    fc.assert(fc.property(loads, (profile) => checkBatteryLaws(jongerdenCell(11), profile)));
-    fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createKibam(rao, LEAKING), profile)));
+  it("obeys the battery laws", async () => {
+    await fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createKibam(rao), profile)));
+    await fc.assert(fc.property(loads, (profile) => checkBatteryLaws(jongerdenCell(11), profile)));
+    await fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createKibam(rao, LEAKING), profile)));
   });
 
   it("reproduces the lifetimes of Rao et al.'s cell: 91 and 203 minutes", () => {
@@ -116,10 +116,10 @@ describe("the kinetic battery model", () => {
     expect(battery.secondsToEmpty(rested, AT, 0.96)).toBeGreaterThan(battery.secondsToEmpty(tired, AT, 0.96));
   });
 
-  it("is the linear battery where all charge is available", () => {
+  it("is the linear battery where all charge is available", async () => {
     const battery = createKibam({ ...rao, availableFraction: 1 });
     const linear = createLinearBattery(rao.capacityC);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 1e-9, max: 100, noNaN: true }), (currentA) => {
         const linearS = secondsFromFull(linear, currentA);
         expect(Math.abs(secondsFromFull(battery, currentA) - linearS)).toBeLessThanOrEqual(1e-14 * linearS);

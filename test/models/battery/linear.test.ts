@@ -1,7 +1,7 @@
 // Charges are in C (7200 C = 2000 mAh) and `shelfLife` in days. `drawn(battery, state, amperes, seconds)` returns the state after a load.
 // The battery laws are invariants that throw if violated, checked here on random load profiles (`loads`).
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createFullState, type Load } from "../../../models/battery/battery.ts";
 import { createLinearBattery, linear } from "../../../models/battery/linear.ts";
@@ -12,10 +12,10 @@ import { loads } from "./loads.ts";
 const AT = 0;
 
 describe("the linear battery", () => {
-  it("obeys the battery laws", () => {
-    fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createLinearBattery(7200), profile)));
+  it("obeys the battery laws", async () => {
+    await fc.assert(fc.property(loads, (profile) => checkBatteryLaws(createLinearBattery(7200), profile)));
     const leaking = createLinearBattery(7200, { leakA: 1e-5, shelfLifeS: 1e8 });
-    fc.assert(fc.property(loads, (profile) => checkBatteryLaws(leaking, profile)));
+    await fc.assert(fc.property(loads, (profile) => checkBatteryLaws(leaking, profile)));
   });
 
   it("self-discharges as configured: 1 % of 2000 mAh per year, under load or at rest", () => {

@@ -1,5 +1,5 @@
 /** Load profiles: rest, µA asleep, mA awake, and amperes to empty the battery. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const currentA = fc.oneof(
   fc.constant(0),

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { memoiseByDistance } from "../../../models/channel/distance-cache.ts";
 
-test("returns the function's result, regardless of earlier calls", () => {
+test("returns the function's result, regardless of earlier calls", async () => {
   const few = fc.constantFrom(0, 25, 25 * Math.SQRT2, 50);
   const any = fc.double({ min: 0, noNaN: true });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(few, any), { minLength: 1, maxLength: 200 }), (distances) => {
       const memoised = memoiseByDistance((distance) => 3 * distance - 1);
       expect(distances.map(memoised)).toEqual(distances.map((distance) => 3 * distance - 1));

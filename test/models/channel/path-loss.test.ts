@@ -1,6 +1,6 @@
 // `lossDb(from, to, metres)` takes node indices. NS3 holds the defaults of ns-3's log-distance model, without shadowing.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exp, fromDecibel } from "../../../models/base/maths.ts";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
@@ -42,9 +42,9 @@ describe("log-distance loss", () => {
     expect([loss.lossDb(0, 1, 1), loss.lossDb(1, 0, 1)]).toEqual(Array(2).fill(NS3.referenceLoss + 30));
   });
 
-  test("grows with distance", () => {
+  test("grows with distance", async () => {
     const metres = fc.double({ min: 1, max: 1e4, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(metres, metres, (d, more) => {
         expect(lossWith({}).meanLossDb(d + more)).toBeGreaterThan(lossWith({}).meanLossDb(d));
       }),

@@ -1,7 +1,7 @@
 // Encoders declare their work (operations and bytes), from which time and energy follow. These tests compare it with reference kernels.
 // `metered` wraps an array so that a Meter counts the bytes accessed and the arithmetic uses of its elements. A trit is −1, 0 or 1.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { dotProduct, encodeAndCompare, WorkCounter } from "../../../models/encoder/kernels/counted-kernels.ts";
@@ -21,8 +21,8 @@ const matrix = fc.tuple(fc.integer({ min: 1, max: 5 }), fc.integer({ min: 1, max
 );
 
 describe("the ternary kernel", () => {
-  it("equals a plain matrix-vector product", () => {
-    fc.assert(
+  it("equals a plain matrix-vector product", async () => {
+    await fc.assert(
       fc.property(matrix, ({ rows, columns, weights, input }) => {
         const output = new Int32Array(rows);
         multiplyTernary(new TernaryMatrix(weights, rows, columns), Int8Array.from(input), output, new WorkCounter());
@@ -34,8 +34,8 @@ describe("the ternary kernel", () => {
     );
   });
 
-  it("counts its work exactly: one addition per non-zero weight, and every byte transferred", () => {
-    fc.assert(
+  it("counts its work exactly: one addition per non-zero weight, and every byte transferred", async () => {
+    await fc.assert(
       fc.property(matrix, ({ rows, columns, weights, input }) => {
         const packed = new TernaryMatrix(weights, rows, columns);
         const counter = new WorkCounter();

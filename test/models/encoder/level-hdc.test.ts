@@ -1,7 +1,7 @@
 // Level encoding in hyperdimensional computing: a value is quantised to a level, whose codeword is a vector of ±1. Each level flips
 // further components, so cosine distance grows linearly from 0 to 1.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { cosineDistance } from "../../../models/base/cosine-distance.ts";
 import { streamKey } from "../../../models/base/random.ts";
@@ -27,8 +27,8 @@ const shape = fc
   .map(([steps, flips]) => ({ dimensions: 2 * steps * flips, levels: steps + 1 }));
 
 describe("the codebook", () => {
-  test("levels i and j are |i − j| / (levels − 1) apart", () => {
-    fc.assert(
+  test("levels i and j are |i − j| / (levels − 1) apart", async () => {
+    await fc.assert(
       fc.property(shape, fc.string(), fc.nat(), fc.nat(), ({ dimensions, levels }, seed, a, b) => {
         const codebook = new LevelCodebook(streamKey(seed, "encoder"), dimensions, levels);
         const i = a % levels;
@@ -66,9 +66,9 @@ describe("the codebook", () => {
     expect([...codebook.codeword(7).components].every((x) => x === 1 || x === -1)).toBe(true);
   });
 
-  test("recognises a copy of a codeword as the interned object", () => {
+  test("recognises a copy of a codeword as the interned object", async () => {
     const codebook = codebookOf();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(192), (level) => {
         const components = codebook.codeword(level).components.slice();
         expect(codebook.recognise(components)).toBe(codebook.codeword(level));
@@ -76,10 +76,10 @@ describe("the codebook", () => {
     );
   });
 
-  test("finds the same nearest level as an exhaustive search", () => {
+  test("finds the same nearest level as an exhaustive search", async () => {
     const codebook = codebookOf({ dimensions: 48, levels: 25 });
     const components = fc.array(fc.integer({ min: -2, max: 2 }), { minLength: 48, maxLength: 48 });
-    fc.assert(
+    await fc.assert(
       fc.property(components, (values) => {
         const received = Int8Array.from(values);
         let best = -1;
@@ -118,20 +118,20 @@ describe("the encoder", () => {
     expect(encoder([0, 1]).levels).toBe(193);
   });
 
-  test("round-trips a value to within half a level", () => {
+  test("round-trips a value to within half a level", async () => {
     const hdc = encoder([20, 80]);
     const half = 60 / 192 / 2;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 20, max: 80, noNaN: true }), (value) => {
         expect(Math.abs(hdc.decode(hdc.encode(value).components) - value)).toBeLessThanOrEqual(half + 1e-12);
       }),
     );
   });
 
-  test("has a vector distance that is proportional to the value difference, and monotonic", () => {
+  test("has a vector distance that is proportional to the value difference, and monotonic", async () => {
     const hdc = encoder([-10, 30]);
     const value = fc.double({ min: -10, max: 30, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(value, value, value, (a, b, c) => {
         const distance = (x: number, y: number) => hdc.distance(hdc.encode(x), hdc.encode(y));
         expect(Math.abs(distance(a, b) - Math.abs(a - b) / 40)).toBeLessThanOrEqual(1 / 192 + 1e-12);

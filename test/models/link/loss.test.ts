@@ -1,7 +1,7 @@
 // Laws of all loss models. Pure: a result does not depend on earlier queries. `frameRate`: the per-frame loss probability, if declared.
 // `isLost` takes a link, the frame's start in µs, and its repeat index within that microsecond.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { bernoulli, createBernoulli, lossCatalogue, none } from "../../../models/link/loss-catalogue.ts";
 import type { LossModel } from "../../../models/link/loss-model.ts";
@@ -19,11 +19,11 @@ const models: [string, LossModel][] = [
 ];
 
 describe("every loss model", () => {
-  it.each(models)("%s is pure", (_name, model) => {
-    fc.assert(fc.property(instants, (at) => checkPurity(model, at)));
+  it.each(models)("%s is pure", async (_name, model) => {
+    await fc.assert(fc.property(instants, (at) => checkPurity(model, at)));
   });
-  it.each(models)("%s is consistent with its declared frameRate", (_name, model) => {
-    fc.assert(fc.property(instants, (at) => checkFrameRate(model, at)));
+  it.each(models)("%s is consistent with its declared frameRate", async (_name, model) => {
+    await fc.assert(fc.property(instants, (at) => checkFrameRate(model, at)));
   });
   it.each(models)("%s has its declared mean loss", (_name, model) => checkMeanLoss(model));
 });

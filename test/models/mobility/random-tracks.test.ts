@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import { gaussMarkov, randomWaypoint } from "../../../models/mobility/random-tracks.ts";
@@ -81,8 +81,8 @@ it("Gauss-Markov speeds have the set mean, deviation and correlation", () => {
 it.each([
   ["random waypoint", randomWaypoint.build({ speed: [1, 10], pause: 3e6 }, context)],
   ["Gauss-Markov", gaussMarkov.build(MARKOV, context)],
-])("%s stays within its area and top speed, in whichever order times are read", (_, mobility) => {
-  fc.assert(
+])("%s stays within its area and top speed, in whichever order times are read", async (_, mobility) => {
+  await fc.assert(
     fc.property(fc.nat(), fc.nat(300e6), fc.nat(300e6), (node, firstUs, atUs) => {
       const track = trackOf(mobility, node);
       const state = stateAt(new TrackCursor(track).seek(firstUs), atUs);

@@ -1,7 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { centredGateways } from "../../../models/placement/placement.ts";
 import { disc, grid, line, random } from "../../../models/placement/placements.ts";
+import { checkProperty } from "../../support/properties.ts";
 
 const spots = (positions) =>
   new Set(positions.map(({ x, y, z = 0 }) => [x, y, z].map((m) => m.toFixed(3)).join())).size;
@@ -16,13 +17,13 @@ const areApart = (place) => fc.property(nodes, count, (at, gateways) => spots(pl
 describe("default gateways", () => {
   it("never coincide, whatever the nodes' positions", () => fc.assert(areApart(centredGateways), { numRuns: 500 }));
 
-  it("would coincide if they were all put in one row", () => {
+  it("would coincide if they were all put in one row", async () => {
     const inOneRow = (at, gateways) => centredGateways(at, gateways).map((one) => ({ ...one, y: 0 }));
-    expect(fc.check(areApart(inOneRow)).failed).toBe(true);
+    expect((await checkProperty(areApart(inOneRow))).failed).toBe(true);
   });
 
-  it.each(Object.entries({ grid, line, random, disc }))("never coincide in the placement %s", (_, model) => {
-    fc.assert(
+  it.each(Object.entries({ grid, line, random, disc }))("never coincide in the placement %s", async (_, model) => {
+    await fc.assert(
       fc.property(count, count, count, (count, gateways, columns) => {
         const values = { spacing: 10, columns, width: columns, height: 30, radius: 20 };
         expect(spots(model.build(values, { count, gateways, random: () => 0.5 }).gateways)).toBe(gateways);

@@ -1,5 +1,5 @@
 /** The placement models, which give the positions of nodes and gateways in metres. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { setupStream } from "../../../models/base/random.ts";
 import { distanceM, type Placement } from "../../../models/placement/placement.ts";
@@ -21,8 +21,8 @@ const made: readonly (readonly [string, (size: Parameters<typeof context>[0]) =>
 ];
 
 describe.each(made)("%s", (name, place) => {
-  test("positions every node and gateway, deterministically for a seed", () => {
-    fc.assert(
+  test("positions every node and gateway, deterministically for a seed", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 80 }),
         fc.integer({ min: 0, max: 9 }),
@@ -41,8 +41,8 @@ describe.each(made)("%s", (name, place) => {
   });
 
   // A square grid gains a column, which moves its nodes.
-  test.skipIf(name === "grid")("adding a node does not move the others", () => {
-    fc.assert(
+  test.skipIf(name === "grid")("adding a node does not move the others", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 50 }), (count) => {
         const withOneMore = place({ count: count + 1, gateways: 0 });
         expect(withOneMore.nodes.slice(0, count)).toEqual(place({ count, gateways: 0 }).nodes);

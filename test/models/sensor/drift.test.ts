@@ -11,9 +11,9 @@ describe("a rise time", () => {
     expect([100, 130, 160, 400, 430, 460].map((atUs) => risenShift(episodes, 60, atUs))).toEqual([0, 3, 6, 6, 3, 0]);
   });
 
-  it("keeps an episode's area, even if the episode is shorter", () => {
+  it("keeps an episode's area, even if the episode is shorter", async () => {
     let shorter = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 900 }), (riseUs) => {
         if (riseUs > 300) shorter++;
         const shifts = Array.from({ length: 1400 }, (_, atUs) => risenShift(episodes, riseUs, atUs));

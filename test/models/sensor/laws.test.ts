@@ -1,7 +1,7 @@
 // `obeysSensorLaws` checks that any block of samples reads the same, times increase within the run, `countBefore` is exact, labels agree
 // with the anomaly windows, and rebuilding gives the same series. Its `points` are the blocks to read, as fractions of the series.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, it } from "vitest";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import { sensors } from "../../../models/sensor/catalogue.ts";
@@ -25,8 +25,8 @@ const sampling = fc.record({
 const RUNS = { numRuns: 40 };
 
 describe("sensor series", () => {
-  it("of vibration obey the laws", () => {
-    fc.assert(
+  it("of vibration obey the laws", async () => {
+    await fc.assert(
       fc.property(sampling, ({ seed, every, phase, samples, rest, points }) => {
         const durationUs = Math.floor((samples + rest) * every) + 1;
         const sensor = sensors.vibration.build(
@@ -41,8 +41,8 @@ describe("sensor series", () => {
     );
   });
 
-  it("of the published data obey the laws", () => {
-    fc.assert(
+  it("of the published data obey the laws", async () => {
+    await fc.assert(
       fc.property(sampling, ({ every, phase, samples, rest, points }) => {
         const durationUs = Math.floor((samples + rest) * every) + 1;
         const sensor = sensors["published-vibration"].build({ every, samples: 150 }, noFiles);
@@ -53,13 +53,13 @@ describe("sensor series", () => {
     );
   });
 
-  it("of episodes obey the laws, even if episodes begin and end exactly at sample times", () => {
+  it("of episodes obey the laws, even if episodes begin and end exactly at sample times", async () => {
     const episode = fc.record({
       unit: fc.constantFrom(1, SECOND),
       every: fc.integer({ min: 1, max: 100 }),
       lasts: fc.integer({ min: 1, max: 100 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(sampling, episode, ({ seed, every, phase, samples, rest, points }, { unit, every: gap, lasts }) => {
         const periodUs = unit === 1 ? 1 + (every % 3) : every;
         const durationUs = Math.floor((samples + rest) * periodUs) + 1;

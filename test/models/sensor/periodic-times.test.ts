@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 
@@ -12,10 +12,10 @@ describe("the sample times of a periodic sensor", () => {
     expect(periodicTimes({ periodUs: 10, phaseUs: 3, durationUs: 1000, maxSamples: 2 }).count).toBe(2);
   });
 
-  it("are counted exactly up to the largest safe integer", () => {
+  it("are counted exactly up to the largest safe integer", async () => {
     const large = fc.integer({ min: 1, max: 2 ** 40 });
     const instant = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
-    fc.assert(
+    await fc.assert(
       fc.property(large, fc.nat(), instant, (periodUs, phase, timeUs) => {
         const phaseUs = phase % periodUs;
         const times = periodicTimes({ periodUs, phaseUs, durationUs: Number.MAX_SAFE_INTEGER });

@@ -1,5 +1,5 @@
 // Generated samples and messages are timed by the node's clock.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { defineSensor } from "../../../models/custom/sensor.ts";
@@ -38,8 +38,8 @@ function seriesOf(sensor: Sensor, phaseUs: number, durationUs: number, clockRate
   return sensor.series("a", 0, key, phaseUs, durationUs, { sharedKey: key, clockRate });
 }
 
-it("finds the first local time at or after any instant of a run of decades", () => {
-  fc.assert(
+it("finds the first local time at or after any instant of a run of decades", async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.nat(), fc.integer({ min: 1e14, max: 1e15 })), clockRate, (atUs, rate) => {
       const localUs = toLocalUs(atUs, rate);
       expect(toSimulationUs(localUs, rate)).toBeGreaterThanOrEqual(atUs);
@@ -59,9 +59,9 @@ it.each(KINDS)("%s: a drifting clock shows the times of a perfect one at each sa
   }
 });
 
-it.each(KINDS)("%s: the series obeys the laws on any clock, down to periods of 1 µs", (kind) => {
+it.each(KINDS)("%s: the series obeys the laws on any clock, down to periods of 1 µs", async (kind) => {
   const every = fc.oneof(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 20 * SECOND }));
-  fc.assert(
+  await fc.assert(
     fc.property(every, fc.nat(), clockRate, (every, phase, rate) => {
       const [phaseUs, durationUs] = [phase % (50 * every), 150 * every];
       const make = () => seriesOf(SENSORS[kind](every), phaseUs, durationUs, rate);

@@ -1,5 +1,5 @@
 // Laws of the instants at which nodes generate traffic. Times are in µs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { trafficGenerators } from "../../../models/sensor/traffic.ts";
@@ -27,8 +27,8 @@ function countsAgree(series, timesUs: number[]): boolean {
 }
 
 describe.each(Object.keys(SETTINGS))("the instants of %s traffic", (kind) => {
-  it("ascend within the run, and agree with their count at any time, in any order of reading", () => {
-    fc.assert(
+  it("ascend within the run, and agree with their count at any time, in any order of reading", async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.array(fc.nat(300_000)), (seed, timesUs) => {
         const series = seriesOf(kind, seed, 200_000);
         const instants = instantsOf(series);

@@ -1,6 +1,6 @@
 // A synthetic sensor: uniform noise around a baseline, and independent spikes (label 1). A window is a stretch of consecutive spikes.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../models/base/random.ts";
 import { sensors } from "../../../models/sensor/catalogue.ts";
@@ -42,8 +42,8 @@ describe("vibration", () => {
     expect(Math.abs(mean(offsets.map(Math.sign)))).toBeLessThan(5 / Math.sqrt(offsets.length));
   });
 
-  it("gives sample k the same value whatever the period, the phase and the length of the run", () => {
-    fc.assert(
+  it("gives sample k the same value whatever the period, the phase and the length of the run", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1e9 }), fc.double({ min: 0, max: 0.99, noNaN: true }), (every, phase) => {
         const other = sensors.vibration.build({ ...settings, every }, noFiles);
         const variant = seriesOf(other, {

@@ -1,5 +1,5 @@
 /** A topology file is an edge list with two node names per line. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ModelError } from "../../../models/base/setting-error.ts";
 import { file } from "../../../models/topology/file-topology.ts";
@@ -10,14 +10,14 @@ import { contextOf } from "./support.ts";
 const read = (order: number, text: string) => file.build({ path: "edges.txt" }, contextOf(order, "file", text));
 
 describe("a topology file", () => {
-  it("round-trips any graph", () => {
+  it("round-trips any graph", async () => {
     const graphs = fc.integer({ min: 1, max: 15 }).chain((order) => {
       const pairs = Array.from({ length: order }, (_, b) =>
         Array.from({ length: b }, (_, a): [number, number] => [a, b]),
       );
       return fc.tuple(fc.constant(order), fc.subarray(pairs.flat()));
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         graphs,
         fc.constantFrom("\n", "\r\n", "\r"),

@@ -1,7 +1,7 @@
 // `contextOf(n)` gives n nodes. A node's eccentricity is its largest hop distance to another node; the centre has the smallest.
 // Above 2000 nodes, the centre is found by a bounded number of breadth-first searches.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as topologies } from "../../../models/topology/catalogue.ts";
 import * as graphs from "../../../models/topology/graph.ts";
@@ -24,8 +24,8 @@ const sparse = fc.integer({ min: 1, max: 14 }).chain((order) => {
 });
 
 describe("graph queries", () => {
-  it("agree with Floyd-Warshall", () => {
-    fc.assert(
+  it("agree with Floyd-Warshall", async () => {
+    await fc.assert(
       fc.property(sparse, ([order, edges]) => {
         const graph = graphOf(order, edges);
         const distances = allDistances(order, edges);

@@ -1,7 +1,7 @@
 // The graph laws: one neighbour list per node (`order` is the node count), strictly ascending, in range, symmetric and without self-loops.
 // `contextOf(order, seed)` gives a topology model its nodes and its RNG.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue as topologies } from "../../../models/topology/catalogue.ts";
 import { type Graph, type TopologyContext, TopologyError } from "../../../models/topology/topology.ts";
@@ -39,8 +39,8 @@ const sizes = fc.integer({ min: 5, max: 60 });
 const stuck = fc.constantFrom(0, 0.25, 0.5, 0.999999999);
 
 describe.each(makers)("%s", (_name, make) => {
-  it("builds an undirected graph of the requested order", () => {
-    fc.assert(
+  it("builds an undirected graph of the requested order", async () => {
+    await fc.assert(
       fc.property(sizes, fc.integer(), (order, seed) => {
         const graph = make(contextOf(order, seed));
         expect(graph.order).toBe(order);
@@ -49,8 +49,8 @@ describe.each(makers)("%s", (_name, make) => {
     );
   });
 
-  it("depends on nothing but its context", () => {
-    fc.assert(
+  it("depends on nothing but its context", async () => {
+    await fc.assert(
       fc.property(sizes, fc.integer(), (order, seed) => {
         expect(make(contextOf(order, seed))).toEqual(make(contextOf(order, seed)));
       }),
@@ -58,8 +58,8 @@ describe.each(makers)("%s", (_name, make) => {
     );
   });
 
-  it("terminates with a valid graph or a TopologyError even with a constant RNG", () => {
-    fc.assert(
+  it("terminates with a valid graph or a TopologyError even with a constant RNG", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 5, max: 20 }), stuck, (order, draw) => {
         try {
           checkGraphLaws(make({ ...contextOf(order), random: () => draw }));

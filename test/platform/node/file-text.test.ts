@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 
@@ -9,8 +9,8 @@ const littleEndian = (of: string) => Buffer.from(of, "utf16le");
 const bigEndian = (of: string) => Buffer.from(of, "utf16le").swap16();
 
 describe("decodeText", () => {
-  it("decodes UTF-8 and UTF-16 of either byte order, and strips the BOM", () => {
-    fc.assert(
+  it("decodes UTF-8 and UTF-16 of either byte order, and strips the BOM", async () => {
+    await fc.assert(
       fc.property(text, (content) => {
         expect(decodeText(Buffer.from(content, "utf8"))).toBe(content);
         const marked = `\uFEFF${content}`;
@@ -27,8 +27,8 @@ describe("decodeText", () => {
     expect(decodeText(Buffer.from("5 \x80;M\xfcller;21.5", "latin1"))).toBe("5 \uFFFD;M\uFFFDller;21.5");
   });
 
-  it("accepts any bytes, and does not modify them", () => {
-    fc.assert(
+  it("accepts any bytes, and does not modify them", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         const given = Buffer.from(bytes);
         expect(typeof decodeText(given)).toBe("string");

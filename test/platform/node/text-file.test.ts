@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { decodeUpload } from "../../../src/addons/browser/page/app/uploads.ts";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
@@ -25,7 +25,7 @@ describe("a file that is read in chunks", () => {
       .string({ unit: "grapheme", minLength: 1, maxLength: 60 })
       .filter((one) => !one.startsWith("\ufeff"));
     return fc.assert(
-      fc.asyncProperty(
+      fc.property(
         content,
         fc.constantFrom(...Object.keys(ENCODINGS)),
         fc.integer({ min: 1, max: 9 }),

@@ -2,7 +2,7 @@
  * The colours and line styles of charts. A palette's `protocols` colours are referred to by index; index i and i + KIND_COLOURS form
  * a light and dark pair. `ink` is the text colour.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PALETTES } from "../../../reports/charts/palette.ts";
 import { protocolColourEncoding, protocolDashEncoding } from "../../../reports/charts/spec-helpers.ts";
@@ -92,7 +92,7 @@ describe("up to 24 lines", () => {
   const listsOf = (options) =>
     fc.subarray(options, { minLength: 1 }).chain((some) => fc.array(fc.constantFrom(...some), { maxLength: 24 }));
 
-  it("of a figure never share a hue and a dash pattern, or a hue and a shape", () => {
+  it("of a figure never share a hue and a dash pattern, or a hue and a shape", async () => {
     const check = (count, colours) => {
       const lines = Array.from({ length: count }, (_, i) => `line ${i}`);
       const { color, strokeDash, shape } = lineStyles(lines, { colours });
@@ -100,12 +100,14 @@ describe("up to 24 lines", () => {
       expect(lookalikes(color.scale.range, strokeDash.scale.range)).toEqual([]);
       expect(lookalikes(color.scale.range, shape.scale.range)).toEqual([]);
     };
-    fc.assert(fc.property(listsOf([...PALETTES.light.protocols.keys()]), (colours) => check(colours.length, colours)));
+    await fc.assert(
+      fc.property(listsOf([...PALETTES.light.protocols.keys()]), (colours) => check(colours.length, colours)),
+    );
     check(24, undefined);
     check(24, Array(24).fill(0));
   });
 
-  it("of a page's chart never share a hue and a dash pattern, and have the colours of the page's tables", () => {
+  it("of a page's chart never share a hue and a dash pattern, and have the colours of the page's tables", async () => {
     const kinds = ["mqtt", "mqtt-deadband", "lorawan", "coap", "send-all", "resonance", "inference", "por", "custom"];
     const check = (chosen) => {
       const named = [...namedProtocols(chosen.map((kind, i) => ({ protocol: `p${i}`, kind }))).values()];
@@ -118,7 +120,7 @@ describe("up to 24 lines", () => {
         expect(lookalikes(colours, protocolDashEncoding(styles).scale.range)).toEqual([]);
       }
     };
-    fc.assert(fc.property(listsOf(kinds), check));
+    await fc.assert(fc.property(listsOf(kinds), check));
     check(Array(24).fill("mqtt"));
   });
 

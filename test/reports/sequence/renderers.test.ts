@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createAnswer, diagramSection } from "../../../reports/answer/answer.ts";
 import { answerDetailsHtml } from "../../../reports/answer/html.ts";
@@ -58,7 +58,7 @@ describe("a sequence diagram", () => {
     expect(answerDetailsHtml(answer).markup).toContain(sequenceHtml(DIAGRAM).markup);
   });
 
-  it("escapes markup and control characters in names and labels", () => {
+  it("escapes markup and control characters in names and labels", async () => {
     const parts = fc.constantFrom("<b>", '"', ";", "#", "%%", "\n", "\u001b", "```", "wrap:", "$$", "&", "style");
     const tags = (diagram) =>
       sequenceHtml(diagram)
@@ -71,6 +71,6 @@ describe("a sequence diagram", () => {
       const source = sequenceMermaid(diagram).join("").replace(/#\d+;/g, ".");
       expect(source).not.toMatch(/[<";#%`$&\p{Cc}]|wrap:|style/u);
     });
-    fc.assert(property, { numRuns: 50, seed: 1 });
+    await fc.assert(property, { numRuns: 50, seed: 1 });
   });
 });

@@ -62,10 +62,10 @@ describe("a reading that drifts across the limit", () => {
   });
 });
 
-it("with crossings sent, no filter misses an alarm of a random walk, or raises a false one", () => {
+it("with crossings sent, no filter misses an alarm of a random walk, or raises a false one", async () => {
   let withMisses = 0;
   const steps = fc.array(fc.integer({ min: -30, max: 30 }), { minLength: 80, maxLength: 80 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (hundredths) => {
       const levels = [2990];
       for (const step of hundredths) levels.push(Math.min(3150, Math.max(2700, levels.at(-1)! + step)));

@@ -1,6 +1,6 @@
 // A checkpoint is a JSON file from which a run is replayed up to `atUs`. It holds the scenario texts in force over time (`history`)
 // and each protocol's digest, a hash of its run so far. "Drift" is a replay that arrives at another digest.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   CheckpointError,
@@ -58,9 +58,9 @@ describe("a checkpoint", () => {
     expect(parseErrorOf(document)).toMatch(part);
   });
 
-  it("is rejected with a CheckpointError if it is arbitrary JSON or truncated", () => {
+  it("is rejected with a CheckpointError if it is arbitrary JSON or truncated", async () => {
     const whole = checkpointDocument(CHECKPOINT);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.json(),

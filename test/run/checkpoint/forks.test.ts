@@ -1,6 +1,6 @@
 // A fork continues a run with changed settings from a given time on. A window digest is a hash of one second of the run here;
 // a digest mark is a callback that receives each protocol's digest at a given time.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
@@ -84,8 +84,8 @@ function windowDigestsWith(scenario: Scenario, forks: readonly Fork[]): string[]
 const until = (windows: readonly string[], atUs: number) => windows.slice(0, Math.floor(atUs / 1e6));
 
 describe("a fork", () => {
-  it("without changes equals the unforked run, even with digest marks", () => {
-    fc.assert(
+  it("without changes equals the unforked run, even with digest marks", async () => {
+    await fc.assert(
       fc.property(smallScenario, ({ text, atUs }) => {
         const scenario = scenarioOf(text);
         const seen: string[] = [];
@@ -97,9 +97,9 @@ describe("a fork", () => {
     );
   });
 
-  it("with another seed is identical before the fork and differs after it", () => {
+  it("with another seed is identical before the fork and differs after it", async () => {
     let compared = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(smallScenario, ({ text, atUs, survives }) => {
         const scenario = scenarioOf(text);
         const unforked = windowDigestsWith(scenario, []);
@@ -117,8 +117,8 @@ describe("a fork", () => {
     expect(compared).toBeGreaterThan(5);
   });
 
-  it("that is deliberately applied at 20 s fails the comparison of the windows before 60 s", () => {
-    const scenario = scenarioOf(fc.sample(smallScenario, { seed: 1, numRuns: 1 })[0].text);
+  it("that is deliberately applied at 20 s fails the comparison of the windows before 60 s", async () => {
+    const scenario = scenarioOf((await fc.sample(smallScenario, { seed: 1, numRuns: 1 }))[0].text);
     const { world, protocols } = buildForked(scenario, noFiles, []);
     const early: WorldChange = { atUs: 20_000_000, seed: "other" };
     const [unforked] = windowDigests(world, [{ ...protocols[0], changes: [] }]);
@@ -128,8 +128,8 @@ describe("a fork", () => {
 });
 
 describe("nodes restored from their own snapshots", () => {
-  it("continue mid-run exactly as without the restore", () => {
-    fc.assert(
+  it("continue mid-run exactly as without the restore", async () => {
+    await fc.assert(
       fc.property(smallScenario, ({ text, atUs }) => {
         const scenario = scenarioOf(text);
         const { world, protocols } = buildForked(scenario, noFiles, []);
@@ -142,8 +142,8 @@ describe("nodes restored from their own snapshots", () => {
     );
   });
 
-  it("continue differently under a deliberately faulty restore that discards the snapshot", () => {
-    const scenario = scenarioOf(fc.sample(smallScenario, { seed: 1, numRuns: 1 })[0].text);
+  it("continue differently under a deliberately faulty restore that discards the snapshot", async () => {
+    const scenario = scenarioOf((await fc.sample(smallScenario, { seed: 1, numRuns: 1 }))[0].text);
     const { world, protocols } = buildForked(scenario, noFiles, []);
     const forgetful = protocols.map((one) => {
       const protocol = { ...one.protocol, restore: (host) => one.protocol.create(host) };

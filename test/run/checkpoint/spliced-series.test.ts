@@ -1,5 +1,5 @@
 // A spliced series is a sensor's samples in a forked run: those of one series before the fork, and of another after it.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { TextTable } from "../../../models/base/text-table.ts";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
@@ -43,8 +43,8 @@ const splices = fc.record({
   blockLength: fc.nat(),
 });
 
-it("equals the first series before the splice and the second from then on, for any block that is read", () => {
-  fc.assert(
+it("equals the first series before the splice and the second from then on, for any block that is read", async () => {
+  await fc.assert(
     fc.property(splices, ({ timingBefore, timingAfter, atUs, blockStart, blockLength }) => {
       const before = series(timingBefore);
       // Keeps the values of the two series distinct.

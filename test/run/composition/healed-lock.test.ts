@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { assertProperty, reach } from "../../support/properties.ts";
 import { ONE_PHASE_S, splitSite, spreadAfterSplit } from "./healed-lock.ts";
@@ -6,8 +6,8 @@ import { removeFiles } from "./scenarios.ts";
 
 afterAll(removeFiles);
 
-it("a network has one phase 45 minutes after its partition has healed", () => {
-  assertProperty(
+it("a network has one phase 45 minutes after its partition has healed", async () => {
+  await assertProperty(
     ["groups have differed since the start", "groups differ after a later split"],
     fc.property(splitSite, (site) => {
       const { whenHealedS, atEndS } = spreadAfterSplit(site, 45);

@@ -1,5 +1,5 @@
 /** The law of phase locking under partitions: once a split network is whole again, its groups come to share one phase. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { loadScenario, run } from "../../../src/index.ts";
 import { fileOf } from "./scenarios.ts";
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { createWorld, LAWS, simulate } from "./laws.ts";
 import { arbitraryRow, FACTORS, PLAIN, removeFiles, scenarioOf } from "./scenarios.ts";
@@ -21,18 +21,18 @@ describe("in any scenario that validate accepts", () => {
     ["adding or renaming a protocol changes no other's result", LAWS.ignoresOthers, 8],
     ["1 mm/s changes energy and PDR only within noise", LAWS.creeping, 4],
     ["a further gateway does not lower the PDR", LAWS.furtherGateway, 4],
-  ])("%s", (_, law, numRuns) => {
+  ])("%s", async (_, law, numRuns) => {
     const property = fc.property(rows, (row) => {
       const violations = law(row);
       fc.pre(violations !== undefined);
       expect(violations).toEqual([]);
     });
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
   });
 });
 
 // Most protocols refuse destinations, which would crowd those out of the rows above.
-it("with destinations, the run passes its checks and warns of heavy losses", () => {
+it("with destinations, the run passes its checks and warns of heavy losses", async () => {
   const addressed = arbitraryRow({
     protocol: ["send-all", "deadband", "mqtt", "mqtt-qos2", "mqtt-sn", "module"],
     workload: ["episodes", "poisson", "periodic", "on-off"],
@@ -41,7 +41,7 @@ it("with destinations, the run passes its checks and warns of heavy losses", () 
   const property = fc.property(addressed, (row) => {
     expect([...LAWS.passesChecks(row)!, ...LAWS.warnsOfLosses(row)!]).toEqual([]);
   });
-  fc.assert(property, { numRuns: 15 });
+  await fc.assert(property, { numRuns: 15 });
 });
 
 it.each(FACTORS.radio)("the small battery empties on %s, and the run passes its checks", (radio) => {

@@ -3,7 +3,7 @@
  * needs to show: leaves, check intervals, heavy losses, fragments and the order of the nodes.
  */
 import { hash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { writeInput } from "./scenarios.ts";
 
 const DELTA = { delta: "3 Hz", payload: "binary" };

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { trafficGenerators } from "../../../models/sensor/traffic.ts";
 import { macModes } from "../../../sim/radio/ieee802154/modes/catalogue.ts";
 import { validateScenario } from "../../../src/features/validate/index.ts";

@@ -1,5 +1,5 @@
 /** Extends the generated scenarios to studies for `tune`, with limits, a group and measured links. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { arbitraryRow, FACTORS, isAccepted, periods, type Row, scenarioOf, writeInput } from "./scenarios.ts";
 
 /** Good links, by the column of their table. */

@@ -1,5 +1,5 @@
 // On a random site, switching one of Resonance's parts on works, or else a warning names the cause.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { anySite, findFailures, measure, partsOf } from "./sites.ts";
 
@@ -19,7 +19,7 @@ const CAUSES = {
 const findUnexplained = (part, on, off) =>
   findFailures(part, on, off).filter((failure) => !on.warnings.some(({ code }) => CAUSES[failure].includes(code)));
 
-it("lets no part fail without a warning of its cause", () => {
+it("lets no part fail without a warning of its cause", async () => {
   let working = 0;
   const law = (site) => {
     const controls = new Map();
@@ -33,7 +33,7 @@ it("lets no part fail without a warning of its cause", () => {
       if (findFailures(part, on, off).length === 0) working++;
     }
   };
-  fc.assert(fc.property(anySite, law), { numRuns: SITES, endOnFailure: true });
+  await fc.assert(fc.property(anySite, law), { numRuns: SITES, endOnFailure: true });
   // Stopped runs and warnings alone must not satisfy the law.
   expect(working).toBeGreaterThan(4 * SITES);
 }, 900_000);

@@ -1,5 +1,5 @@
 /** Random ordinary sites, on which each of Resonance's parts is compared with the same site and seed without it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { metricValue } from "../../../src/run/metrics/metric-value.ts";
 import { runText } from "../../support/scenarios.ts";
 import { recordHeard, recordShares } from "./heard-nodes.ts";

@@ -1,5 +1,5 @@
 // Building blocks of the comparison between subscribers' estimates and the sensors' true readings. Times are in µs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AlarmIntervals } from "../../../src/run/estimates/alarm-intervals.ts";
 import { TimeDistribution } from "../../../src/run/estimates/estimate-error.ts";
@@ -89,8 +89,8 @@ describe("a time-weighted distribution", () => {
   const ramps = fc.array(fc.tuple(fc.nat(30), fc.nat(30)), { maxLength: 12 });
   const STEPS_PER_US = 100;
 
-  it("matches a finely sampled approximation", () => {
-    fc.assert(
+  it("matches a finely sampled approximation", async () => {
+    await fc.assert(
       fc.property(ramps, fc.nat(40), (pieces, timeAtZero) => {
         const exact = new TimeDistribution();
         const sampled: number[] = Array.from({ length: timeAtZero * STEPS_PER_US }, () => 0);

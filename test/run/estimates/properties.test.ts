@@ -1,7 +1,7 @@
 // Properties of the metrics that compare a subscriber's estimate with the ground truth. A scene is one sensor's samples and the
 // updates that each subscriber received; `scenes(n)` generates random ones with n subscribers. Times are in µs.
 // AoI is the age of information, AoII the age of incorrect information; an `ordinal` is a sample's index.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { byArrival, recount } from "./instant-by-instant.ts";
 import { evaluateScene, type Scene, type Update } from "./scene.ts";
@@ -76,8 +76,8 @@ function isNear(a: number | null, b: number | null): boolean {
 }
 
 describe("the evaluation of estimates", () => {
-  it("matches a brute-force recount of every instant", () => {
-    fc.assert(
+  it("matches a brute-force recount of every instant", async () => {
+    await fc.assert(
       fc.property(scenes(1), (scene) => {
         expect(differences(scene)).toEqual([]);
       }),
@@ -85,13 +85,13 @@ describe("the evaluation of estimates", () => {
     );
   });
 
-  it("differs from a deliberately faulty recount that uses the last update to arrive instead of the newest", () => {
-    const found = fc.sample(scenes(1), 300).flatMap((scene) => differences(scene, byArrival));
+  it("differs from a deliberately faulty recount that uses the last update to arrive instead of the newest", async () => {
+    const found = (await fc.sample(scenes(1), 300)).flatMap((scene) => differences(scene, byArrival));
     for (const name of ["missedEvents", "staleAlarmS", "aoiS", "aoiiS", "nrmse", "changes"])
       expect(found).toContain(name);
   });
 
-  it("finds no errors on a lossless channel without delay", () => {
+  it("finds no errors on a lossless channel without delay", async () => {
     const perfect = (scene: Scene): Scene => ({
       ...scene,
       received: [scene.samples.map(([atUs], ordinal) => ({ ordinal, atUs }))],
@@ -100,7 +100,7 @@ describe("the evaluation of estimates", () => {
       const { missedEvents, falseAlarms, aoiiS, nrmse, changes, unknownShare } = evaluateScene(scene).metrics;
       return { missedEvents, falseAlarms, maxAoiiS: aoiiS!.max, nrmse: nrmse ?? 0, changes, unknownShare };
     };
-    fc.assert(
+    await fc.assert(
       fc.property(scenes(1), (scene) => {
         expect(errors(perfect(scene))).toEqual({
           missedEvents: 0,
@@ -114,10 +114,10 @@ describe("the evaluation of estimates", () => {
     );
     // Control: a channel with delay does produce errors.
     const hasErrors = (scene: Scene) => Object.values(errors(scene)).some((error) => Number(error) > 0);
-    expect(fc.sample(scenes(1), 50).some(hasErrors)).toBe(true);
+    expect((await fc.sample(scenes(1), 50)).some(hasErrors)).toBe(true);
   });
 
-  it("never gives a lower age of information if a message is removed", () => {
+  it("never gives a lower age of information if a message is removed", async () => {
     const ages = (scene: Scene, without: number) => {
       const reduced = {
         ...scene,
@@ -126,21 +126,21 @@ describe("the evaluation of estimates", () => {
       return [evaluateScene(scene).metrics.aoiS!, evaluateScene(reduced).metrics.aoiS!] as const;
     };
     const scene = fc.tuple(scenes(1), fc.nat(15));
-    fc.assert(
+    await fc.assert(
       fc.property(scene, ([all, without]) => {
         const [complete, reduced] = ages(all, without);
         for (const part of ["mean", "p50", "p90", "p99", "max"] as const)
           expect(reduced[part]).toBeGreaterThanOrEqual(complete[part] - 1e-12);
       }),
     );
-    const isOlder = fc.sample(scene, 100).some(([all, without]) => {
+    const isOlder = (await fc.sample(scene, 100)).some(([all, without]) => {
       const [complete, reduced] = ages(all, without);
       return reduced.mean > complete.mean;
     });
     expect(isOlder).toBe(true);
   });
 
-  it("does not depend on the order of subscribers, and sums over them", () => {
+  it("does not depend on the order of subscribers, and sums over them", async () => {
     const counts = (scene: Scene) => {
       const { events, missedEvents, falseAlarms, changes, aoiS, nrmse } = evaluateScene({
         ...scene,
@@ -152,7 +152,7 @@ describe("the evaluation of estimates", () => {
       );
       return { events, missedEvents, falseAlarms, changes, meanAoiUs, medianAoiUs, error };
     };
-    fc.assert(
+    await fc.assert(
       fc.property(scenes(3), (scene) => {
         const [a, b, c] = scene.received;
         expect(counts({ ...scene, received: [c, a, b] })).toEqual(counts(scene));
@@ -167,7 +167,7 @@ describe("the evaluation of estimates", () => {
     );
   });
 
-  it("detects a death 1.5 heartbeat intervals after the last message, never before the death", () => {
+  it("detects a death 1.5 heartbeat intervals after the last message, never before the death", async () => {
     const dying = fc.record({ scene: scenes(1), died: fc.nat(80), every: fc.integer({ min: 1, max: 20 }) });
     const noticed = (scene: Scene, died: number, every: number) => {
       const diedUs = Math.min(died, scene.durationUs);
@@ -183,7 +183,7 @@ describe("the evaluation of estimates", () => {
       const atUs = Math.max(diedUs, lastUs + 1.5 * every);
       return { metrics, delayUs: diedUs < scene.durationUs && atUs <= scene.durationUs ? atUs - diedUs : null, diedUs };
     };
-    fc.assert(
+    await fc.assert(
       fc.property(dying, ({ scene, died, every }) => {
         const { metrics, delayUs, diedUs } = noticed(scene, died, every);
         expect(isNear(metrics.deathNoticeS?.mean ?? null, toSeconds(delayUs))).toBe(true);
@@ -192,13 +192,13 @@ describe("the evaluation of estimates", () => {
       }),
     );
     // Both outcomes occur.
-    const found = fc.sample(dying, 200).map(({ scene, died, every }) => noticed(scene, died, every).delayUs);
+    const found = (await fc.sample(dying, 200)).map(({ scene, died, every }) => noticed(scene, died, every).delayUs);
     expect(found.filter((delay) => delay === null).length).toBeGreaterThan(10);
     expect(found.filter((delay) => delay !== null).length).toBeGreaterThan(10);
   });
 
-  it("lists in the trace the events that it counts", () => {
-    fc.assert(
+  it("lists in the trace the events that it counts", async () => {
+    await fc.assert(
       fc.property(scenes(1), (scene) => {
         const evaluated = evaluateScene(scene);
         const { events } = evaluated.trace([0], 1000);

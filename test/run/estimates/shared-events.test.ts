@@ -1,6 +1,6 @@
 // An episode is a period in which a sensor's value is shifted: an event to detect. With `episode.radius` it has a position, and all
 // nodes within that radius observe it. `trueEvents` counts each event once, `events` once per subscriber.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { episodeAt } from "../../../models/sensor/episode-process.ts";
@@ -36,8 +36,8 @@ describe("episodes with a position", () => {
     );
   });
 
-  it("shift a node's value by the active one that began last", () => {
-    fc.assert(
+  it("shift a node's value by the active one that began last", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(30), fc.integer({ min: 1, max: 15 }))), (spans) => {
         const episodes = spans
           .toSorted((a, b) => a[0] - b[0])

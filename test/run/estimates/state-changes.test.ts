@@ -1,8 +1,9 @@
 // Evaluation of a classifier's output. Each sample is a signal window of 10 µs with a true state, or −1 if it is unlabelled.
 // An event is a change of the true state.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stateOfValue, stateValue } from "../../../models/base/signal-windows.ts";
+import { checkProperty } from "../../support/properties.ts";
 import { evaluateScene, type Scene } from "./scene.ts";
 
 const PERIOD = 10;
@@ -133,14 +134,14 @@ const agreesWith = (defect?) =>
   });
 
 describe("accuracy, events and false alarms", () => {
-  it("agree with a model that inspects every instant", () => {
-    fc.assert(agreesWith(), { numRuns: 500 });
+  it("agree with a model that inspects every instant", async () => {
+    await fc.assert(agreesWith(), { numRuns: 500 });
   });
 
   it.each(["scores unlabelled time", "skips time without an estimate", "accepts any state as a detection"])(
     "disagree with a deliberately faulty model that %s",
-    (defect) => {
-      expect(fc.check(agreesWith(defect), { numRuns: 500, endOnFailure: true }).failed).toBe(true);
+    async (defect) => {
+      expect((await checkProperty(agreesWith(defect), { numRuns: 500, endOnFailure: true })).failed).toBe(true);
     },
   );
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { TimeDistribution } from "../../../src/run/estimates/estimate-error.ts";
 import { runText } from "../../support/scenarios.ts";
@@ -46,8 +46,8 @@ describe("the age of information of traffic", () => {
     expect(ageOf(...set).max).toBeLessThan(10);
   });
 
-  it("counts repeated ramps like single ones", () => {
-    fc.assert(
+  it("counts repeated ramps like single ones", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(20), fc.nat(20), fc.nat(5))), (ramps) => {
         const [repeated, single] = [new TimeDistribution(), new TimeDistribution()];
         for (const [low, high, count] of ramps) {

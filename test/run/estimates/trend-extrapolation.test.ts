@@ -1,6 +1,6 @@
 // An update may carry a trend (the change per sample), from which the subscriber extrapolates its estimate at each sampling time.
 // An update's reading is taken at `takenUs`, sent at `publishedUs` and received at `atUs`.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { periodicTimes } from "../../../models/sensor/periodic-times.ts";
 import { extrapolateTrends } from "../../../src/run/estimates/estimate-record.ts";
@@ -49,9 +49,9 @@ it("includes samples taken while the update was in flight, and restarts from a r
   ]);
 });
 
-it("equals the linear trend of the latest update at all times", () => {
+it("equals the linear trend of the latest update at all times", async () => {
   const delay = fc.integer({ min: 0, max: 25 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(delay, fc.integer({ min: -3, max: 3 })), { maxLength: 8 }), (list) => {
       const updates = list.map(([lateUs, perSample], i) => ({
         atUs: 30 * i + 1 + lateUs,

@@ -125,7 +125,7 @@ describe("an invalid expectation", () => {
     expect(errorOf(text)).toContain(hint);
   });
 
-  it("gets a readable error for any input", () => {
+  it("gets a readable error for any input", async () => {
     const word = fc.constantFrom(
       ...METRIC_ENTRIES.flatMap(({ path, label }) => [path, label]),
       ...PROTOCOLS,
@@ -149,7 +149,7 @@ describe("an invalid expectation", () => {
       fc.array(word, { maxLength: 12 }).map((words) => words.join(" ")),
     );
     let errors = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(garbage, (text) => {
         const read = readExpectation(text, PROTOCOLS);
         if (!("expected" in read)) return expect(evaluateExpectation(read, mqttMetrics).isMet).toBeTypeOf("boolean");

@@ -1,6 +1,6 @@
 // Network lifetime in days: until the first node (`firstDead`), a tenth (`tenthDead`) and half (`median`) of the nodes have died.
 // The lifetime of a node that survives the run is projected from its mean current. Charges are in coulombs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -107,9 +107,9 @@ describe("network lifetime", () => {
     expect(networkLifetimeDays([{ ...projectedToLast(20), battery: leaking }])!.median).toBeCloseTo(10, 9);
   });
 
-  it("equals capacity ÷ current for always-listening nodes, whether observed or projected", () => {
+  it("equals capacity ÷ current for always-listening nodes, whether observed or projected", async () => {
     const { receiveA } = boardCatalogue.nrf52840.radios.ieee802154;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 10, max: 300 }), { minLength: 1, maxLength: 12 }),
         fc.integer({ min: 5, max: 100 }).map((seconds) => seconds + 0.5), // never exactly the time of a death

@@ -1,9 +1,10 @@
 // The part of each node's charge that is chance. A node's true charge is 1 C in each half, unless a test makes it busier.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { meanOf } from "../../../models/base/sums.ts";
 import { Mt19937 } from "../../../models/sensor/mt19937.ts";
 import { estimateChanceC, type HalfCharges } from "../../../src/run/metrics/chance-charge.ts";
+import { checkProperty } from "../../support/properties.ts";
 import { runText } from "../../support/scenarios.ts";
 
 type Estimator = typeof estimateChanceC;
@@ -64,18 +65,18 @@ describe("the correction", () => {
     loads: fc.array(fc.double({ min: 1, max: 1.5, noNaN: true }), { minLength: 4, maxLength: 60 }),
   });
 
-  it("keeps a truly busier node first", () => {
+  it("keeps a truly busier node first", async () => {
     const keepsFirst = (estimate: Estimator) =>
       fc.property(sites, ({ seed, loads }) => {
         const [busyC, ...othersC] = correctedC(estimate, drawHalves(seed, [3, ...loads]));
         return busyC > Math.max(...othersC) + 1;
       });
-    fc.assert(keepsFirst(estimateChanceC));
-    expect(fc.check(keepsFirst(allToMean)).failed).toBe(true);
+    await fc.assert(keepsFirst(estimateChanceC));
+    expect((await checkProperty(keepsFirst(allToMean))).failed).toBe(true);
   });
 
-  it("moves each node towards the mean, and never past it", () => {
-    fc.assert(
+  it("moves each node towards the mean, and never past it", async () => {
+    await fc.assert(
       fc.property(sites, ({ seed, loads }) => {
         const halves = drawHalves(seed, loads);
         const deviationsC = allToMean(halves);

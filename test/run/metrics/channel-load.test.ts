@@ -1,5 +1,5 @@
 // Channel load is the share of the run for which the channel at a node is occupied, or would be by the frames that were dropped.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { COPY_GAP_US } from "../../../sim/radio/ieee802154/lpl-timing.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -44,9 +44,9 @@ describe("channel load", () => {
     expect(computeChannelLoad(line({ shared: true }), traffic)).toEqual({ mean: 0.4, max: 0.6, busiest: 2 });
   });
 
-  it("on radios is a node's own airtime plus that of all nodes that it can receive", () => {
+  it("on radios is a node's own airtime plus that of all nodes that it can receive", async () => {
     const onlyGateway = fc.record({ recipe: radioRecipe, us: fc.integer({ min: 1, max: 1000 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(onlyGateway, ({ recipe, us }) => {
         // A random IEEE 802.15.4 network in which only the gateway, node 0, transmits.
         const withNodeOutOfRange = true;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EnergyTimeline } from "../../../src/run/metrics/energy-timeline.ts";
 
@@ -20,8 +20,8 @@ function busiestOf(intervalsJ) {
 }
 
 describe("the energy of a run's busiest tenth", () => {
-  it("is the sum of the five largest of fifty intervals, wherever they lie", () => {
-    fc.assert(
+  it("is the sum of the five largest of fifty intervals, wherever they lie", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(1000), { minLength: 50, maxLength: 50 }), (intervalsJ) => {
         const most = intervalsJ.toSorted((a, b) => b - a).slice(0, 5);
         expect(busiestOf(intervalsJ)).toBeCloseTo(

@@ -1,8 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { IndexSet } from "../../../src/run/metrics/index-set.ts";
 
-it("behaves like a Set, also beyond 32 bits", () => {
+it("behaves like a Set, also beyond 32 bits", async () => {
   const index = fc.tuple(fc.constantFrom(0, 2 ** 31, 2 ** 40), fc.nat(100)).map(([base, offset]) => base + offset);
   const property = fc.property(fc.array(index, { size: "medium" }), (indices) => {
     const [set, reference] = [new IndexSet(), new Set<number>()];
@@ -11,5 +11,5 @@ it("behaves like a Set, also beyond 32 bits", () => {
       reference.add(one);
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });

@@ -1,6 +1,6 @@
 // Attribution of bytes and airtime to protocol layers, for 6LoWPAN frames. `splitFrameByLayer(frame, bytesOnAir)` splits one frame;
 // `LayerTally` sums over frames. `udp(n)` and `tcp(n)` are packets with n bytes of application data.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, type Packet, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
@@ -77,8 +77,8 @@ describe("the split of a frame into layers", () => {
     expect(splitFrameByLayer(compress(udp(1)), 40)).toEqual({ ...NONE, application: 1, network: 10, link: 29 });
   });
 
-  it("sums over the fragments to the packet's layers, plus 4 or 5 bytes per fragment", () => {
-    fc.assert(
+  it("sums over the fragments to the packet's layers, plus 4 or 5 bytes per fragment", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 1200 }), fc.boolean(), (bytes, isTcp) => {
         const whole = isTcp ? { transport: 20, network: 7 } : { transport: 0, network: 10 };
         const [maxFrameBytes, datagramTag] = [116, 7];
@@ -93,11 +93,11 @@ describe("the split of a frame into layers", () => {
     );
   });
 
-  it("sums to the bytes on air for arbitrary frames", () => {
+  it("sums to the bytes on air for arbitrary frames", async () => {
     const frames = fc
       .tuple(fc.constantFrom(udp, tcp), fc.nat(200))
       .chain(([packetOf, bytes]) => fc.constantFrom(...fragment(compress(packetOf(bytes)), 116, 1)));
-    assertProperty(
+    await assertProperty(
       ["the frame has a network header", "the whole frame counts as link layer"],
       fc.property(damagedOrGarbage(frames, 127), fc.nat(50), (frame, overhead) => {
         const layers = splitFrameByLayer(frame, frame.length + overhead);
@@ -118,8 +118,8 @@ describe("LayerTally", () => {
     { maxLength: 20 },
   );
 
-  it("conserves bytes and airtime, and gives each layer its share to within 1 µs per frame", () => {
-    fc.assert(
+  it("conserves bytes and airtime, and gives each layer its share to within 1 µs per frame", async () => {
+    await fc.assert(
       fc.property(frames, (list) => {
         const tally = new LayerTally();
         let bytes = 0;

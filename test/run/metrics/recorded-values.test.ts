@@ -1,5 +1,5 @@
 // `host.record`: the statistics, their limits, and their use in expectations, tables and estimates.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { evaluateExpectation } from "../../../src/run/expect/check.ts";
 import { readExpectation } from "../../../src/run/expect/parse-expectation.ts";
@@ -18,8 +18,8 @@ const metricsOf = (values, name) => ({ recorded: recording(values, name).summari
 const upTo = (count) => Array.from({ length: count }, (_, i) => i + 1);
 
 describe("the statistics of recorded values", () => {
-  it("are those of the sorted values, by nearest rank", () => {
-    fc.assert(
+  it("are those of the sorted values, by nearest rank", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: -1000, max: 1000 }), { minLength: 1, maxLength: 300 }), (values) => {
         const sorted = values.toSorted((a, b) => a - b);
         const [p50, p90, p99] = [0.5, 0.9, 0.99].map((share) => sorted[Math.ceil(share * values.length) - 1]);

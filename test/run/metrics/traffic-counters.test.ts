@@ -1,6 +1,6 @@
 // The counters of frames, bytes and airtime, against a naive count in random networks of up to seven nodes. A strobe repeats a
 // frame for a sleeping receiver; the repetitions are its "copies". `flooder(40)` floods every reading above 40.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
@@ -69,9 +69,9 @@ function run(world: WorldSpec, protocol: Protocol) {
 const microseconds = (seconds: number) => Math.round(seconds * 1e6);
 
 describe("traffic counters, in any small network", () => {
-  it("count every frame and copy, and the layers sum to the totals exactly", () => {
+  it("count every frame and copy, and the layers sum to the totals exactly", async () => {
     let copies = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyNetwork, anyProtocol, (world, protocol) => {
         const { metrics, reference } = run(world, protocol);
         copies += reference.copies;
@@ -89,9 +89,9 @@ describe("traffic counters, in any small network", () => {
     expect(copies).toBeGreaterThan(0);
   });
 
-  it("count a loss, by cause, for every outcome other than received", () => {
+  it("count a loss, by cause, for every outcome other than received", async () => {
     const causes = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(anyNetwork, anyProtocol, (world, protocol) => {
         const { metrics, reference } = run(world, protocol);
         const { received: _, ...lost } = Object.fromEntries(reference.outcomes);

@@ -1,6 +1,6 @@
 // The warm-up is the first part of a run, which is simulated but excluded from the metrics. The start-up is the time that a
 // protocol needs to align its encoders and lock its phases. A digest is a hash of all events of a run.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { AlignmentRecord } from "../../../src/run/metrics/alignment-record.ts";
 import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
@@ -27,9 +27,9 @@ const sum = (values: ArrayLike<number>) => Array.from(values).reduce((a, b) => a
 describe("a warm-up", () => {
   const whole = runText(FIELD);
 
-  it("changes no digest, and excludes exactly what a run of its length counts", () => {
+  it("changes no digest, and excludes exactly what a run of its length counts", async () => {
     const counts = ["samples", "transmissions", "expectedDeliveries", "events", "falseAlarms", "changes"] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 60, max: 1100 }), (warmupS) => {
         const rest = runText(FIELD, [`warmup=${warmupS} s`]);
         const first = runText(FIELD, [`duration=${warmupS} s`]);

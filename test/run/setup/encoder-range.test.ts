@@ -1,5 +1,5 @@
 // An encoder maps readings within its `range` to vectors. Before a run, a subset of the sensors' samples is compared with that range.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -24,9 +24,9 @@ function nodeOf(values: readonly number[], bootUs = 0): NodeSpec {
 }
 
 describe("the sampled values", () => {
-  it("are an evenly strided subset of all samples taken after boot", () => {
+  it("are an evenly strided subset of all samples taken after boot", async () => {
     const nodes = fc.array(fc.record({ count: fc.nat(30), bootUs: fc.nat(35) }), { maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(nodes, fc.integer({ min: 1, max: 60 }), (shapes, maxValues) => {
         const all: number[] = [];
         const specs = shapes.map(({ count, bootUs }, n) => {

@@ -1,5 +1,5 @@
 // Heights and floors, from a file or a scenario to the links and the results.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { readPlacedSite } from "../../../models/placement/file-placement.ts";
 import { floorOf } from "../../../models/placement/floors.ts";
@@ -11,6 +11,7 @@ import { buildWorld } from "../../../src/run/setup/world.ts";
 import { buildMapData } from "../../../src/views/charts/map-data.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { codesOf } from "../../support/diagnostics.ts";
+import { checkProperty } from "../../support/properties.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const SITE = `
@@ -80,8 +81,8 @@ describe("a column `floor`", () => {
     { minLength: 1, maxLength: 12 },
   );
 
-  it("puts each node on that floor, whatever the heights beside it", () => {
-    fc.assert(
+  it("puts each node on that floor, whatever the heights beside it", async () => {
+    await fc.assert(
       fc.property(rows, fc.constantFrom(undefined, 2.7, 3.2), (nodes, statedM) => {
         const table = nodes.map(({ floor, z }, i) => `n${i},${10 * i},0,${z?.toFixed(3) ?? ""},${floor}`);
         const { positions, floorHeightM } = readPlacedSite(["name,x,y,z,floor", ...table].join("\n"), "a.csv", statedM);
@@ -122,12 +123,12 @@ describe("a site without floors that is turned on its side", () => {
       return upright === lying;
     });
 
-  it("gives the same run", () => {
-    fc.assert(isSame(), { numRuns: 20 });
+  it("gives the same run", async () => {
+    await fc.assert(isSame(), { numRuns: 20 });
   });
 
-  it("does not if it has floors", () => {
-    expect(fc.check(isSame("channel.pathLoss.floorHeight=3 m"), { endOnFailure: true }).failed).toBe(true);
+  it("does not if it has floors", async () => {
+    expect((await checkProperty(isSame("channel.pathLoss.floorHeight=3 m"), { endOnFailure: true })).failed).toBe(true);
   });
 });
 

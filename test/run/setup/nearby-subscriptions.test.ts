@@ -1,6 +1,6 @@
 // With `audience.hops`, a node subscribes only to the nodes within that many hops. `findNearbySubscriptions(graph, members, hops)`
 // lists these pairs; `members` holds each node's own index if it subscribes, and −1 if not.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { isNodeDiagnostic } from "../../../src/run/diagnoses/diagnosis.ts";
 import { selectSubscribers } from "../../../src/run/estimates/evaluated-subscribers.ts";
@@ -24,10 +24,10 @@ const line = (order) =>
 const everyone = (order) => Int32Array.from({ length: order }, (_, i) => i);
 
 describe("subscriptions within a number of hops", () => {
-  it("are the pairs that Floyd-Warshall puts within that distance", () => {
+  it("are the pairs that Floyd-Warshall puts within that distance", async () => {
     const vertex = fc.nat(7);
     const inputs = [fc.array(fc.tuple(vertex, vertex)), fc.array(vertex), fc.integer({ min: 1, max: 8 })] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(...inputs, (edges, nonSubscribers, hops) => {
         const graph = graphOf(8, edges);
         const all = [...graph.neighbours.keys()];

@@ -1,5 +1,5 @@
 /** Measures how often the interval over groups contains the accuracy of the population that the groups were drawn from. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { groupInterval } from "../../../src/run/statistics/group-interval.ts";
@@ -70,9 +70,9 @@ describe("the interval over groups", () => {
     expect(alike.high - alike.low).toBeLessThan((apart.high - apart.low) / 3);
   });
 
-  it("contains the pooled share, within 0 and 1", () => {
+  it("contains the pooled share, within 0 and 1", async () => {
     const group = fc.tuple(fc.nat(1000), fc.nat(1000)).map(([hits, misses]) => ({ hits, of: hits + misses }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(group), (groups) => {
         const [hits, of] = ["hits", "of"].map((part) => groups.reduce((sum, one) => sum + one[part], 0));
         const interval = groupInterval(groups);

@@ -1,5 +1,5 @@
 // Anytime-valid bounds on the share of seeds (`worlds`) in which a condition `holds`, with an error of 5 % on each side.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { proportionBounds } from "../../../src/run/statistics/proportion-sequence.ts";
@@ -25,8 +25,8 @@ describe("the confidence sequence for a proportion of seeds", () => {
     expect(proportionBounds({ holds, worlds: 10 }, { low: 0.05, high: 0.01 })).toEqual({ low, high });
   });
 
-  it("contains the observed proportion, and narrows with more seeds", () => {
-    fc.assert(
+  it("contains the observed proportion, and narrows with more seeds", async () => {
+    await fc.assert(
       fc.property(fc.nat(60), fc.nat(60), (successes, misses) => {
         const seeds = successes + misses;
         if (seeds === 0) return;

@@ -1,6 +1,6 @@
 // Sequential statistics, valid however often they are evaluated. A comparison takes one log cost ratio (first ÷ second) per seed;
 // its outcome is the cheaper side, "equal" within the margin, or "open" if undecided. "Wealth" is the value of a test martingale.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { bisectFirst } from "../../../src/run/statistics/bisect.ts";
@@ -120,8 +120,8 @@ describe("the t-sequence", () => {
 });
 
 describe("the sequential sign test", () => {
-  it("is a martingale under a fair coin", () => {
-    fc.assert(
+  it("is a martingale under a fair coin", async () => {
+    await fc.assert(
       fc.property(fc.nat(40), fc.nat(40), (hits, misses) => {
         const next = (signTestWealth(hits + 1, misses) + signTestWealth(hits, misses + 1)) / 2;
         expect(next / signTestWealth(hits, misses)).toBeCloseTo(1, 9);
@@ -197,9 +197,9 @@ describe("a comparison", () => {
     expect(isClearlyWorse(logRatios(ratios, [1, 1]), minCount)).toBe(isWorse);
   });
 
-  it("is bit-identical in any order of the values", () => {
+  it("is bit-identical in any order of the values", async () => {
     const value = fc.double({ min: -3, max: 3, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(value, { maxLength: 20 }), (ratios) => {
         expect(comparePaired(ratios.toReversed(), rule)).toEqual(comparePaired(ratios, rule));
       }),

@@ -1,6 +1,6 @@
 // Writing and reading a run's tables as Parquet. In memory a table maps each column to strings or a Float64Array, with NaN for a
 // missing value; TABLES describes the columns. The last argument of `readParquetTable` is the file name for error messages.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parquetMetadata } from "hyparquet";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
@@ -49,14 +49,14 @@ const LOSSES: Table<"losses"> = {
 describe("a table in a Parquet file", () => {
   it("survives a round trip", async () => {
     await fc.assert(
-      fc.asyncProperty(anyTable, async ({ name, table }) => {
+      fc.property(anyTable, async ({ name, table }) => {
         expect(await readParquetTable(name, written(name, table), "x")).toEqual(table);
       }),
     );
   });
 
-  it("has the same bytes each time", () => {
-    fc.assert(
+  it("has the same bytes each time", async () => {
+    await fc.assert(
       fc.property(anyTable, ({ name, table }) => {
         expect(Buffer.compare(written(name, table), written(name, structuredClone(table)))).toBe(0);
       }),
@@ -155,7 +155,7 @@ describe("an invalid table file", () => {
   it("is rejected or read after any truncation or changed byte, without a crash or hang", async () => {
     const whole = encodeParquetTable("losses", LOSSES);
     await fc.assert(
-      fc.asyncProperty(fc.nat(whole.length - 1), fc.nat(255), fc.boolean(), async (at, byte, isCut) => {
+      fc.property(fc.nat(whole.length - 1), fc.nat(255), fc.boolean(), async (at, byte, isCut) => {
         const changed = isCut ? whole.slice(0, at) : whole.slice();
         if (!isCut) changed[at] = byte;
         const error = await failure("losses", changed);

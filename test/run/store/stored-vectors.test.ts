@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
 import { networkKey } from "../../../models/encoder/text-network.ts";
@@ -13,14 +13,14 @@ const records = fc.array(fc.tuple(fc.string({ unit: "binary" }), encoded)).map((
   words: new Map([[KEY, texts.map(([text]) => text)]]),
 }));
 
-it("stored vectors are read with every bit", () => {
-  fc.assert(
+it("stored vectors are read with every bit", async () => {
+  await fc.assert(
     fc.property(records, (one) => void expect(parseStoredVectors(formatStoredVectors([one]), "")).toEqual(one)),
   );
 });
 
-it("a file of vectors that lacks any one character is refused", () => {
-  fc.assert(
+it("a file of vectors that lacks any one character is refused", async () => {
+  await fc.assert(
     fc.property(records, fc.nat(), (one, place) => {
       const json = formatStoredVectors([one]);
       const at = place % json.length;

@@ -1,6 +1,6 @@
 // For plotting, a node's true readings (`truth`) and each protocol's estimates of them (`beliefs`) are reduced to a limited number
 // of rows. The reduction must not make a protocol look wrong or late.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { EstimateRow, StepRow } from "../../../src/run/estimates/evaluation-result.ts";
 import { downsampleSeries, type NodeSeries } from "../../../src/run/tables/time-series-tables.ts";
@@ -40,8 +40,8 @@ const SEND_ALL = 0;
 const MAX_ROWS = 600;
 
 describe("downsampling of ground truth and estimates", () => {
-  it("keeps short series unchanged, and limits long ones to the requested rows", () => {
-    fc.assert(
+  it("keeps short series unchanged, and limits long ones to the requested rows", async () => {
+    await fc.assert(
       fc.property(series, fc.integer({ min: 60, max: 600 }), (one, maxRows) => {
         const lines = seriesOf(one, [() => true, (k) => k % 4 === 1]);
         const kept = downsampleSeries(lines, maxRows);

@@ -1,5 +1,5 @@
 // The time series that a report plots for up to twelve nodes: true readings (`truth`), each protocol's estimates (`beliefs`) and events.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { EstimateTrace, Evaluation } from "../../../src/run/estimates/evaluation-result.ts";
@@ -19,8 +19,8 @@ describe("the plotted nodes", () => {
     expect(chosen).toEqual([0, 9, 19, 29, 39, 40, 41, 51, 60, 70, 80, 90]);
   });
 
-  it("are all nodes up to twelve, including up to eight of those that missed most events", () => {
-    fc.assert(
+  it("are all nodes up to twelve, including up to eight of those that missed most events", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(3), { maxLength: 60 }), (missed) => {
         const nodes = range(missed.length);
         const chosen = selectPlottedNodes(nodes, [Float64Array.from(missed)]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createTimePhrases } from "../../../src/run/text/run-dates.ts";
 import { dateToInterval, parseTime } from "../../../src/run/text/time-parser.ts";
@@ -28,10 +28,10 @@ describe("a time in a run is formatted", () => {
     expect(near.at(0)).toBe("at 2026-12-14 06:00 UTC");
   });
 
-  it("as a duration if there are no dates, never as a clock time", () => {
+  it("as a duration if there are no dates, never as a clock time", async () => {
     expect(undated.at(21 * H + 2428e6)).toBe("after 21 h 40 min 28 s");
     expect(undated.from(240e6, 300e6)).toBe("after 4 min, for 60 s");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1e9), (seconds) => {
         expect(undated.near(0).at(seconds * 1e6)).not.toContain(":");
       }),
@@ -40,8 +40,8 @@ describe("a time in a run is formatted", () => {
 });
 
 describe("time parsing", () => {
-  it("inverts formatting", () => {
-    fc.assert(
+  it("inverts formatting", async () => {
+    await fc.assert(
       fc.property(fc.nat(4 * 3600), (s) => {
         expect(parseTime(undated.text(s * 1e6))).toBe(s * 1e6);
         const parsed = parseTime(dated.text(s * 1e6));

@@ -44,8 +44,8 @@ function holds({ left, relation, right }: Exclusion[number], cell: { readonly [n
 }
 
 describe("cells", () => {
-  it("are all combinations that no condition excludes, with the last axis varying fastest", () => {
-    fc.assert(
+  it("are all combinations that no condition excludes, with the last axis varying fastest", async () => {
+    await fc.assert(
       fc.property(sweeps, ({ axes, except }) => {
         const cells = [...firstCells(axes, except, [[...axes.keys()]])];
         expect(cells.map(({ parameters }) => parameters)).toEqual(modelCells(axes, except));
@@ -55,9 +55,9 @@ describe("cells", () => {
     );
   });
 
-  it("in which a group of axes first has each combination are found with their numbers", () => {
+  it("in which a group of axes first has each combination are found with their numbers", async () => {
     const groupsOf = ({ axes }) => fc.array(fc.subarray([...axes.keys()]), { minLength: 1, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         sweeps.chain((sweep) => fc.tuple(fc.constant(sweep), groupsOf(sweep))),
         ([{ axes, except }, groups]) => {
@@ -89,7 +89,7 @@ describe("cells", () => {
     ]);
   });
 
-  it("round-trip their values through overrides", () => {
+  it("round-trip their values through overrides", async () => {
     const text = fc.oneof(
       fc.string(),
       fc.string({ unit: "grapheme" }),
@@ -99,7 +99,7 @@ describe("cells", () => {
     const key = fc.stringMatching(/^[a-z]{1,5}$/);
     const inner = fc.oneof(leaf, fc.array(leaf, { maxLength: 3 }));
     const value = fc.oneof(leaf, fc.array(inner, { maxLength: 3 }), fc.dictionary(key, inner));
-    fc.assert(
+    await fc.assert(
       fc.property(value, (value) => {
         const [override] = readOverrides(cellOverrides({ x: toSweptValue(value) }), undefined).overrides;
         expect(override?.value).toEqual(JSON.parse(JSON.stringify(value)));

@@ -202,7 +202,7 @@ describe("a sweep", () => {
 });
 
 describe("any sweep", () => {
-  it("either loads or reports problems, and never throws", () => {
+  it("either loads or reports problems, and never throws", async () => {
     const path = fc.constantFrom(
       "nodes.count",
       "sensor",
@@ -228,7 +228,7 @@ describe("any sweep", () => {
       fc.tuple(path, word, word).map(([key, a, b]) => `${key}=${a},${b}`),
       { maxLength: 2 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(value, fc.dictionary(path, value)), value, sets, (varied, repeat, set) => {
         const loaded = load(`sweep: ${JSON.stringify(varied)}\nrepeat: ${JSON.stringify(repeat)}`, { set });
         if (loaded.ok) expect(loaded.seeds.length).toBeGreaterThan(0);

@@ -40,14 +40,14 @@ describe("a range", () => {
     expect(readRange(text)).toBeUndefined();
   });
 
-  it("yields exact decimal values for any bounds and step", () => {
+  it("yields exact decimal values for any bounds and step", async () => {
     const whole = fc.integer({ min: -10_000, max: 10_000 });
     const parts = fc.record({
       from: whole,
       step: fc.integer({ min: 1, max: 500 }),
       steps: fc.integer({ min: 0, max: 50 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(parts, fc.integer({ min: 0, max: 9 }), fc.nat(), ({ from, step, steps }, digits, overshoot) => {
         const typed = (number: number) => decimalText(number, digits);
         const to = from + step * steps + (overshoot % step);

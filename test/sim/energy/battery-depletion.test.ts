@@ -1,5 +1,5 @@
 /** Node 0 is a mains-powered gateway; node 1 runs on a battery and listens all the time. `silent(n)` costs n CPU operations per sample. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
@@ -52,11 +52,11 @@ describe("battery depletion", () => {
     expect(run.chargeC(1, run.diedUs[1])).toBeCloseTo(1 / 1.1, 7);
   });
 
-  it("matches a load-by-load sum that includes suppressed samples", () => {
+  it("matches a load-by-load sum that includes suppressed samples", async () => {
     // Each sample keeps the CPU busy for 20 ms.
     const operations = 0.02 * operationsPerS;
     const sampleUs = 20_000;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.double({ min: 0.001, max: 0.5, noNaN: true }),
         fc.constantFrom(50_000, 333_333),

@@ -1,5 +1,5 @@
 /** The ledger holds each node's time and charge per power state; the meter sums them. Node 0 is an nRF52840, node 1 a TelosB. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { AwakeOverhead } from "../../../sim/energy/awake-overhead.ts";
@@ -81,8 +81,8 @@ const sumOfStatesC = (ledger: EnergyLedger, node: number, atUs: number, { busyUs
   return sumC;
 };
 
-test("total charge equals the sum over power states exactly", () => {
-  fc.assert(
+test("total charge equals the sum over power states exactly", async () => {
+  await fc.assert(
     fc.property(anySteps, fc.nat(1e9), (steps, busyUs) => {
       replay(steps, (ledger, node, atUs) => {
         expect(meteredC(ledger, node, atUs, { busyUs })).toBe(sumOfStatesC(ledger, node, atUs, { busyUs }));

@@ -1,7 +1,7 @@
 // Peripherals (`parts`) draw a steady current, and a further one for a while at each sample. Node 0 is the gateway and has none.
 // By default there is one other node, which samples once a second, always listens and never sends (`silent`).
 // KiBaM is the kinetic battery model, with an available and a bound well of charge. The digest is a hash of the run's events.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
@@ -65,8 +65,8 @@ function referenceDeathUs(parts: readonly PeripheralDraw[], capacityC: number, p
 }
 
 describe("peripheral loads", () => {
-  it("deplete a battery at the time given by a load-by-load sum", () => {
-    fc.assert(
+  it("deplete a battery at the time given by a load-by-load sum", async () => {
+    await fc.assert(
       fc.property(
         anyParts,
         fc.double({ min: 0.001, max: 2, noNaN: true }),

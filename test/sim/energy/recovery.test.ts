@@ -1,7 +1,7 @@
 // Time of death under repeating load profiles (`deathUs`), against a numerical integration (`availableAfter`) that must leave no
 // available charge at that time. KiBaM is the kinetic battery model: charge flows from a bound well into an available well, and the node
 // dies when the latter is empty. Far from depletion, the simulator averages the load over intervals of up to STRETCH_US.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
@@ -39,8 +39,8 @@ const anyProfile = fc
   .map((loads) => [...loads, { ms: 1000, currentA: LARGEST_A }]);
 
 describe("a KiBaM battery", () => {
-  it("is depleted within the error bound for any load profile", () => {
-    fc.assert(
+  it("is depleted within the error bound for any load profile", async () => {
+    await fc.assert(
       fc.property(anyWells, anyProfile, (wells, profile) => {
         expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(errorBoundC(wells));
       }),
@@ -59,9 +59,9 @@ describe("a KiBaM battery", () => {
     expect(Math.abs(leftAtDeathC(wells, profile))).toBeLessThanOrEqual(errorBoundC(wells));
   });
 
-  it("treats self-discharge as an additional constant load", () => {
+  it("treats self-discharge as an additional constant load", async () => {
     const leakA = 1e-4;
-    fc.assert(
+    await fc.assert(
       fc.property(anyWells, anyProfile, (wells, profile) => {
         const died = deathUs(createKibam(wells, { leakA, shelfLifeS: 1e9 }), profile, FOREVER_US);
         const drawn = profile.map(({ ms, currentA }) => ({ ms, currentA: currentA + leakA }));
@@ -86,8 +86,8 @@ describe("a KiBaM battery", () => {
 });
 
 describe("a linear battery", () => {
-  it("is depleted within 2 µs of the time at which the drawn charge reaches its capacity", () => {
-    fc.assert(
+  it("is depleted within 2 µs of the time at which the drawn charge reaches its capacity", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(2, 10, 40), anyProfile, (capacityC, profile) => {
         const died = deathUs(createLinearBattery(capacityC), profile, FOREVER_US);
         const wells: Wells = { capacityC, availableFraction: 1, recoveryPerS: 1 };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
@@ -42,9 +42,9 @@ const solarSetup = fc.record({
 });
 
 describe("a solar-charged battery", () => {
-  it("conserves charge: initial + harvested − drawn = remaining", () => {
+  it("conserves charge: initial + harvested − drawn = remaining", async () => {
     let outages = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(worldRecipe, solarSetup, (recipe, { brightA, steps, stepUs, capacityC, isKibam }) => {
         const spec = withSolar(worldOf(recipe), capacityC, panelOf(brightA, steps, stepUs), isKibam);
         const world = simulate({ ...spec, durationUs: 90 * S });

@@ -1,7 +1,7 @@
 // Invariants of small random networks with one to six random node outages, for every protocol. `worldRecipe` draws a network of abstract
 // links, and `radioRecipe` one of IEEE 802.15.4 radios; `withWindows` makes its leaves use CSL. `violationsOf` runs a protocol and lists
 // what the simulator's invariant checks find, such as a duplicate delivery or charge that is unaccounted for.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
 import { World } from "../../../sim/world.ts";
@@ -30,8 +30,8 @@ function loraWorldOf(recipe: WorldRecipe, spreadingFactor: number, retries: numb
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol) => {
-  it("keeps the delivery and energy invariants", () => {
-    fc.assert(
+  it("keeps the delivery and energy invariants", async () => {
+    await fc.assert(
       fc.property(worldRecipe, outages, (recipe, drawnOutages) => {
         expect(violationsOf(withOutages(worldOf(recipe), drawnOutages), protocol)).toEqual([]);
       }),
@@ -39,8 +39,8 @@ describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol
     );
   });
 
-  it("keeps the invariants over LoRa", () => {
-    fc.assert(
+  it("keeps the invariants over LoRa", async () => {
+    await fc.assert(
       fc.property(
         worldRecipe,
         outages,
@@ -56,8 +56,8 @@ describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol
     );
   });
 
-  it("keeps the invariants with RPL", () => {
-    fc.assert(
+  it("keeps the invariants with RPL", async () => {
+    await fc.assert(
       fc.property(worldRecipe, radioRecipe, outages, fc.boolean(), (links, radio, drawnOutages, isCsl) => {
         const leaves = radioWorldOf({ ...radio, listening: "always-on", sleepyLeaves: true });
         for (const spec of [worldOf(links), isCsl ? withWindows(leaves) : leaves])
@@ -72,8 +72,8 @@ describe.each(Object.entries(PROTOCOLS))("%s with node outages", (name, protocol
   });
 });
 
-it.each(OVER_RADIO)("%s keeps the invariants in every MAC mode", (name) => {
-  fc.assert(
+it.each(OVER_RADIO)("%s keeps the invariants in every MAC mode", async (name) => {
+  await fc.assert(
     fc.property(radioRecipe, outages, fc.boolean(), (recipe, drawnOutages, isCsl) => {
       const spec = radioWorldOf(isCsl ? { ...recipe, listening: "always-on", sleepyLeaves: true } : recipe);
       expect(violationsOf(withOutages(isCsl ? withWindows(spec) : spec, drawnOutages), PROTOCOLS[name])).toEqual([]);

@@ -1,7 +1,7 @@
 // A guest is a user's program or firmware that runs on a simulated node; `toyGuest` makes one from a function that returns its callbacks.
 // `treeOf()` is the lossless line 1 – 0 – 2 – 3, run for 300 s. `outage(node, from, to, keepsMemory)` takes times in seconds, S is one
 // second in µs, and the digest is a hash of the run's events.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { STORAGE_BYTES } from "../../../sim/guest/guest-host.ts";
@@ -82,7 +82,7 @@ describe("a crash", () => {
     expect(crashes[0].reason).toBe(" 0");
   });
 
-  it("in the middle of radio traffic breaks no other invariant", () => {
+  it("in the middle of radio traffic breaks no other invariant", async () => {
     const protocol = toyGuest((host) => {
       const crashOrDo = (work) => (host.random() < 0.1 ? host.crash("oops") : work?.());
       return {
@@ -95,7 +95,7 @@ describe("a crash", () => {
       };
     });
     // On 25 random radio networks. Each violation reads "invariant: details".
-    const recipes = fc.sample(radioRecipe, { seed: 51, numRuns: 25 });
+    const recipes = await fc.sample(radioRecipe, { seed: 51, numRuns: 25 });
     const violations = recipes.flatMap((recipe) => violationsOf(radioWorldOf(recipe), protocol));
     expect(new Set(violations.map((text) => text.split(":")[0]))).toEqual(new Set(["crash"]));
   });

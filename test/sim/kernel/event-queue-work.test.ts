@@ -41,7 +41,7 @@ function scannedPerEvent(
   for (let id = 0; id < burstEvents; id++) push((id * 7919) % withinUs, id);
   let fired = 0;
   let scannedInBurst = 0;
-  for (let oneOffEventsLeft = burstEvents - recurringEvents; fired < EVENTS; ) {
+  for (let oneOffEventsLeft = burstEvents - recurringEvents; fired < EVENTS;) {
     const slot = queue.peek();
     const timeUs = queue.timeOf(slot);
     const id = queue.aOf(slot);

@@ -2,7 +2,7 @@
  * The event queue is a calendar queue, ordered by time, node and insertion. A "ring" of equal-width buckets holds the near future and a
  * heap the rest. The next buckets are opened into a sorted array, the "run"; events that would be slow to sort in go to the heap.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
 import type { EventHandle } from "../../../sim/kernel/event-records.ts";
@@ -160,8 +160,8 @@ function hold(
 
 // The argument of `new EventQueue` is its initial capacity; small ones make it grow and reuse slots.
 describe("EventQueue", () => {
-  it("agrees with a sorted array under any pushes, bursts, cancellations, events that schedule others, and time limits", () => {
-    assertProperty(
+  it("agrees with a sorted array under any pushes, bursts, cancellations, events that schedule others, and time limits", async () => {
+    await assertProperty(
       [
         "the queue grows",
         "a pending event is cancelled",

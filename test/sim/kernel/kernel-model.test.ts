@@ -1,5 +1,5 @@
 /** Compares the kernel with a sorted array, inside and between handlers, at the boundaries of its calendar queue's time buckets. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventQueue } from "../../../sim/kernel/event-queue.ts";
 import type { EventHandle } from "../../../sim/kernel/event-records.ts";
@@ -205,8 +205,8 @@ function differenceIn(kernel: Kernel, { seed, steps }: Pick<TestCase, "seed" | "
 }
 
 describe("the kernel", () => {
-  it("matches a sorted array for any scheduling, cancellation and queries by handlers", () => {
-    assertProperty(
+  it("matches a sorted array for any scheduling, cancellation and queries by handlers", async () => {
+    await assertProperty(
       ["the queue grows", "the sequence number changes sign", "a handler cancels a pending event"],
       fc.property(anyCase, (testCase) => {
         const queue = new EventQueue(testCase.capacity);

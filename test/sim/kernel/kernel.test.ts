@@ -1,13 +1,13 @@
 /** `schedule(time, node, kind, id)` and `after(delay, node, kind, id)` take µs; the handler of `kind` receives the node and the id. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Kernel, NO_EVENT } from "../../../sim/kernel/kernel.ts";
 import { assertProperty, reach } from "../../support/properties.ts";
 
 describe("Kernel", () => {
-  it("fires in the order (time, node, own sequence), and time never runs backwards", () => {
+  it("fires in the order (time, node, own sequence), and time never runs backwards", async () => {
     const event = fc.record({ timeUs: fc.nat(20), node: fc.nat(4) });
-    assertProperty(
+    await assertProperty(
       [
         "events of two nodes are due at once",
         "events of one node are due at once",
@@ -97,9 +97,9 @@ describe("Kernel", () => {
       expect(() => kernel.after(delayUs, 0, kind)).toThrow(RangeError);
   });
 
-  it("treats events whose handles it stores in a typed array (a column) like ordinary events", () => {
+  it("treats events whose handles it stores in a typed array (a column) like ordinary events", async () => {
     const step = fc.record({ index: fc.nat(3), delayUs: fc.nat(30), action: fc.constantFrom("plan", "cancel", "run") });
-    assertProperty(
+    await assertProperty(
       ["a pending event is cancelled", "a stale handle is cancelled"],
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const [withColumn, plain] = [new Kernel(), new Kernel()];

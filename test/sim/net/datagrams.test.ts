@@ -1,8 +1,9 @@
 /** Compares the sender's tracking of fragmented datagrams with a model that has no handles or pools. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { SendOutcome } from "../../../sim/host.ts";
 import { DatagramTracker } from "../../../sim/net/ip-network.ts";
+import { checkProperty } from "../../support/properties.ts";
 
 /** From best to worst. */
 const OUTCOMES: readonly SendOutcome[] = ["acknowledged", "sent", "lost", "dropped"];
@@ -85,8 +86,8 @@ function compare(make: (ended: Ended) => Tracker, script: readonly Step[]) {
 const real = (ended: Ended): Tracker => new DatagramTracker(ended);
 
 describe("DatagramTracker", () => {
-  it("reports each datagram once, with the worst outcome of its frames, unless its sender went down", () => {
-    fc.assert(
+  it("reports each datagram once, with the worst outcome of its frames, unless its sender went down", async () => {
+    await fc.assert(
       fc.property(steps, (script) => {
         const { reported, expected, isHandleShared } = compare(real, script);
         expect(reported).toEqual(expected);
@@ -114,16 +115,18 @@ describe("DatagramTracker", () => {
 });
 
 describe("the reference model", () => {
-  const differs = (make: (ended: Ended) => Tracker) =>
-    fc.check(
-      fc.property(steps, (script) => {
-        const { reported, expected, isHandleShared } = compare(make, script);
-        return !isHandleShared && reported.join() === expected.join();
-      }),
-      { seed: 1, numRuns: 300 },
+  const differs = async (make: (ended: Ended) => Tracker) =>
+    (
+      await checkProperty(
+        fc.property(steps, (script) => {
+          const { reported, expected, isHandleShared } = compare(make, script);
+          return !isHandleShared && reported.join() === expected.join();
+        }),
+        { seed: 1, numRuns: 300 },
+      )
     ).failed;
 
-  it("detects the last outcome in place of the worst, reports to a dead node, and early reuse of a handle", () => {
+  it("detects the last outcome in place of the worst, reports to a dead node, and early reuse of a handle", async () => {
     /** Reports the last outcome, ignores `forget`, or frees handles too early. */
     const faultyTracker =
       (fault: "last" | "remembers" | "reuses") =>
@@ -145,7 +148,7 @@ describe("the reference model", () => {
         };
       };
     for (const fault of ["last", "remembers", "reuses"] as const)
-      expect(differs(faultyTracker(fault)), fault).toBe(true);
-    expect(differs(real)).toBe(false);
+      expect(await differs(faultyTracker(fault)), fault).toBe(true);
+    expect(await differs(real)).toBe(false);
   });
 });

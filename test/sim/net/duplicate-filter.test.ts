@@ -2,7 +2,7 @@
  * The duplicate filter is an optimisation: dropping duplicates before they reach the protocol must not change a run.
  * The fixture is ten nodes that flood messages with the Resonance protocol. A digest is a hash of a run's events.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { levelHdc } from "../../../models/encoder/level-hdc.ts";
@@ -90,8 +90,8 @@ function observe(config: Settings, protocol: Protocol, changes: readonly WorldCh
 const withoutFilter = ({ identityIn: _, ...protocol }: Protocol): Protocol => protocol;
 
 describe("the duplicate filter", () => {
-  it("changes neither observer calls, trace nor digest", () => {
-    fc.assert(
+  it("changes neither observer calls, trace nor digest", async () => {
+    await fc.assert(
       fc.property(settings, (config) => {
         expect(observe(config, protocolOf(config))).toEqual(observe(config, withoutFilter(protocolOf(config))));
       }),
@@ -99,8 +99,8 @@ describe("the duplicate filter", () => {
     );
   });
 
-  it("is reset when the protocol changes during a run", () => {
-    const [config] = fc.sample(settings, { numRuns: 1, seed: 3 });
+  it("is reset when the protocol changes during a run", async () => {
+    const [config] = await fc.sample(settings, { numRuns: 1, seed: 3 });
     const flood: Settings = { ...config, longestUs: 4_000_000, forward: { kind: "flood" } };
     const counter: Settings = { ...flood, forward: { kind: "counter", threshold: 2, backoff: 30_000 } };
     const output = (protocolFor: (config: Settings) => Protocol) =>
@@ -131,8 +131,8 @@ describe("the duplicate filter", () => {
     expect(filtered).toBeLessThan(countCallbacks(withoutFilter(gossipProtocol("spared"))) / 3);
   });
 
-  it("the comparison detects new messages that are dropped as duplicates", () => {
-    const [config] = fc.sample(settings, { numRuns: 1, seed: 3 });
+  it("the comparison detects new messages that are dropped as duplicates", async () => {
+    const [config] = await fc.sample(settings, { numRuns: 1, seed: 3 });
     const flood: Settings = { ...config, jitter: 0, forward: { kind: "flood" } };
     const protocol = protocolOf(flood);
     const overEager: Protocol = {

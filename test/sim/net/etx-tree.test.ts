@@ -1,5 +1,5 @@
 /** Routing by ETX (expected transmission count). `etxTree(graph, roots, loss)` returns each node's parent, or −1 if it has none. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
@@ -58,8 +58,8 @@ const lossOf =
     losses[a * order + b];
 
 describe("the ETX tree", () => {
-  it("is the tree of least cost, then hops, then index", () => {
-    fc.assert(
+  it("is the tree of least cost, then hops, then index", async () => {
+    await fc.assert(
       fc.property(cases, ({ graph, roots, losses }) => {
         const loss = lossOf(graph.order, losses);
         checkTree(etxTree(graph, roots, loss), graph, roots, loss);
@@ -68,10 +68,10 @@ describe("the ETX tree", () => {
     );
   });
 
-  it("never routes through a leaf", () => {
+  it("never routes through a leaf", async () => {
     const routedThroughLeaves = { withLeafFlags: 0, withoutLeafFlags: 0 };
-    fc.assert(
-      fc.property(cases, fc.infiniteStream(fc.boolean()), ({ graph, roots, losses }, coins) => {
+    await fc.assert(
+      fc.property(cases, fc.iterator(fc.boolean()), ({ graph, roots, losses }, coins) => {
         const loss = lossOf(graph.order, losses);
         const isLeaf = Array.from({ length: graph.order }, (_, vertex) =>
           coins.next().value && !roots.includes(vertex) ? 1 : 0,

@@ -1,5 +1,5 @@
 /** A flight is a frame on its way to its receivers. Its buffer returns to the pool after `references` calls of `release`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { FlightPool } from "../../../sim/net/instant-links.ts";
 
@@ -11,8 +11,8 @@ const anySteps = fc.array(fc.record({ bytes: fc.integer({ min: 1, max: 3 }), end
   maxLength: 40,
 });
 
-it("hands out only free buffers, and reuses those of ended frames", () => {
-  fc.assert(
+it("hands out only free buffers, and reuses those of ended frames", async () => {
+  await fc.assert(
     fc.property(anySteps, fc.integer({ min: 1, max: 3 }), (steps, references) => {
       const pool = new FlightPool();
       const inFlight: { flight: number; frame: Uint8Array }[] = [];

@@ -3,7 +3,7 @@
  * buffers and compare the runs. `worldOf` builds a line of nodes with extra links (`chords`); `PLAIN` is its lossless default,
  * and `worldRecipe` a random one. A digest is a hash of a run's events.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../sim/host.ts";
 import { FrameBufferPool } from "../../../sim/net/frame-buffer-pool.ts";
@@ -100,9 +100,9 @@ describe("pooled frame buffers", () => {
   it.each([
     ["over instant links", instant],
     ["over links with a finite bit rate", timed],
-  ])("are not read before they are filled or after the last reception, %s", (_where, recipes) => {
+  ])("are not read before they are filled or after the last reception, %s", async (_where, recipes) => {
     let totalReleased = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(recipes, fc.boolean(), fc.constantFrom(flooding, echoProtocol), (recipe, unconnected, protocol) => {
         const spec = worldOf(recipe, unconnected);
         const clean = observe(spec, protocol);
@@ -118,14 +118,14 @@ describe("pooled frame buffers", () => {
     expect(totalReleased).toBeGreaterThan(1000);
   });
 
-  it("are not used for stream data, which the receiver may keep", () => {
+  it("are not used for stream data, which the receiver may keep", async () => {
     let kept: { readonly bytes: Uint8Array; readonly copy: Uint8Array }[] = [];
     const keeper = toyProtocol((host) => ({
       ...echoProtocol.create(host),
       onStreamData: (_stream, bytes) => kept.push({ bytes, copy: bytes.slice() }),
     }));
     let chunks = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(instant, (recipe) => {
         kept = [];
         poison();

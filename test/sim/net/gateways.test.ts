@@ -3,7 +3,7 @@
  * `worldOf` builds a line of nodes with extra links (`chords`), and `radioWorldOf` an IEEE 802.15.4 network; node 0 is a gateway.
  * `tallied` runs it, and lists the messages, as "origin/…", that were `sent` and that each node `got`.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../models/link/loss-catalogue.ts";
 import { Routes } from "../../../sim/net/routes.ts";
@@ -35,7 +35,7 @@ function compare(spec: WorldSpec, gateways: readonly number[], tally: Tally) {
 }
 
 describe("several gateways", () => {
-  it("each receive exactly the samples of their own network, once, over lossy links", () => {
+  it("each receive exactly the samples of their own network, once, over lossy links", async () => {
     const recipe = fc.record({
       seed: fc.string({ maxLength: 4 }),
       nodes: fc.integer({ min: 3, max: 7 }),
@@ -43,7 +43,7 @@ describe("several gateways", () => {
       shared: fc.boolean(),
       bootSpreadUs: fc.constantFrom(0, SECOND_US),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(recipe, fc.nat(5), (network, pick) => {
         const gateways = [0, 1 + (pick % (network.nodes - 1))];
         const links = worldOf({ ...PLAIN, ...network, samples: 6, retries: 3 });
@@ -58,8 +58,8 @@ describe("several gateways", () => {
     );
   });
 
-  it("each receive their own samples over radio, also with nodes of the other network in range", () => {
-    fc.assert(
+  it("each receive their own samples over radio, also with nodes of the other network in range", async () => {
+    await fc.assert(
       fc.property(radioRecipe, (recipe) => {
         fc.pre(recipe.positions.length >= 2);
         const gateways = [0, 1];

@@ -1,5 +1,5 @@
 /** `InstantLinks` is the fast path for abstract links with an infinite bit rate and no retries; `QueuedLinks` is the general model. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { selectProcessor } from "../../../models/accelerator/processor.ts";
 import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
@@ -108,8 +108,8 @@ function listenerCalls(
 }
 
 describe("InstantLinks", () => {
-  it("makes the same listener calls as QueuedLinks", () => {
-    fc.assert(
+  it("makes the same listener calls as QueuedLinks", async () => {
+    await fc.assert(
       fc.property(medium, fc.array(action, { maxLength: 20 }), (spec, actions) => {
         expect(linkMedium(spec).isInstant).toBe(true);
         expect(listenerCalls(InstantLinks, spec, actions)).toEqual(listenerCalls(QueuedLinks, spec, actions));
@@ -117,8 +117,12 @@ describe("InstantLinks", () => {
     );
   });
 
-  it("the comparison detects a different loss rate", () => {
-    const spec = { ...fc.sample(medium, { numRuns: 1, seed: 1 })[0], shared: false, latencyUs: [1, 3000] as const };
+  it("the comparison detects a different loss rate", async () => {
+    const spec = {
+      ...(await fc.sample(medium, { numRuns: 1, seed: 1 }))[0],
+      shared: false,
+      latencyUs: [1, 3000] as const,
+    };
     const actions = Array.from(
       { length: 20 },
       (_, i): Action => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }),
@@ -127,14 +131,14 @@ describe("InstantLinks", () => {
     expect(some).not.toEqual(listenerCalls(QueuedLinks, { ...spec, loss: createBernoulli(0.5) }, actions));
   });
 
-  it("the comparison detects reuse of a buffer that is still in flight", () => {
+  it("the comparison detects reuse of a buffer that is still in flight", async () => {
     class SharesBuffers extends InstantLinks {
       readonly #buffers = [new Uint8Array(1), new Uint8Array(2)];
       override buffer(bytes: number): Uint8Array {
         return this.#buffers[bytes - 1];
       }
     }
-    const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
+    const [spec] = await fc.sample(medium, { numRuns: 1, seed: 1 });
     const actions = Array.from(
       { length: 20 },
       (_, i): Action => ({ atUs: i * 100, node: i % NODES, what: "broadcast" }),
@@ -143,14 +147,14 @@ describe("InstantLinks", () => {
     expect(listenerCalls(SharesBuffers, slow, actions)).not.toEqual(listenerCalls(QueuedLinks, slow, actions));
   });
 
-  it("is not used for links with a finite bit rate or retries", () => {
-    const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
+  it("is not used for links with a finite bit rate or retries", async () => {
+    const [spec] = await fc.sample(medium, { numRuns: 1, seed: 1 });
     expect(linkMedium({ ...spec, bitRate: 250_000 }).isInstant).toBe(false);
     expect(linkMedium({ ...spec, retries: 1 }).isInstant).toBe(false);
   });
 
-  it.each([InstantLinks, QueuedLinks])("rejects a frame to a node that is not a neighbour (%#)", (Kind) => {
-    const [spec] = fc.sample(medium, { numRuns: 1, seed: 1 });
+  it.each([InstantLinks, QueuedLinks])("rejects a frame to a node that is not a neighbour (%#)", async (Kind) => {
+    const [spec] = await fc.sample(medium, { numRuns: 1, seed: 1 });
     const { order } = spec.graph;
     const apart = { ...spec, graph: { order, neighbours: [[3], [2], [1], [0]] } };
     expect(() => listenerCalls(Kind, apart, [{ atUs: 0, node: 0, what: "send" }])).toThrow(RangeError);

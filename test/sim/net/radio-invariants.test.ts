@@ -3,7 +3,7 @@
  * and batteries; node 0 is the gateway. A digest is a hash of the events of a node or a run.
  * `broken` holds deliberately faulty protocols: `inventor` and `repeater` deliver wrongly, and `dicer` broadcasts random numbers.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { POWER_STATE, POWER_STATE_COUNT, type PowerState } from "../../../sim/energy/ledger.ts";
@@ -139,8 +139,8 @@ function expectAccountedAndSame(spec: WorldSpec, protocol: Protocol): string[] {
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_name, protocol) => {
-  it("violates no invariant: it delivers only what was sent, nothing twice, and time never runs backwards", () => {
-    fc.assert(
+  it("violates no invariant: it delivers only what was sent, nothing twice, and time never runs backwards", async () => {
+    await fc.assert(
       fc.property(radioRecipe, (recipe) => {
         expect(violationsOf(radioWorldOf(recipe), protocol)).toEqual([]);
       }),
@@ -148,8 +148,8 @@ describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_
     );
   });
 
-  it("conserves charge, and is unaffected by observers, an out-of-range node and per-sample events", () => {
-    fc.assert(
+  it("conserves charge, and is unaffected by observers, an out-of-range node and per-sample events", async () => {
+    await fc.assert(
       fc.property(radioRecipe, (recipe) => {
         const spec = radioWorldOf(recipe);
         const digests = expectAccountedAndSame(spec, protocol);
@@ -168,9 +168,9 @@ describe.each(Object.entries(PROTOCOLS))("%s in small random radio networks", (_
 describe("CSL leaves in small random radio networks", () => {
   const recipes = radioRecipe.map((recipe): RadioRecipe => ({ ...recipe, listening: "always-on", sleepyLeaves: true }));
 
-  it.each(["mqtt, QoS 1, all", "resonance, flood", "resonance, tree"])("keep the same invariants: %s", (name) => {
+  it.each(["mqtt, QoS 1, all", "resonance, flood", "resonance, tree"])("keep the same invariants: %s", async (name) => {
     const protocol = PROTOCOLS[name];
-    fc.assert(
+    await fc.assert(
       fc.property(recipes, fc.constantFrom(100_000, 1_000_000), (recipe, periodUs) => {
         const spec = withCslLeaves(radioWorldOf(recipe), periodUs);
         expect(violationsOf(spec, protocol)).toEqual([]);
@@ -212,8 +212,8 @@ function violationsAfterDepletion(recipe: RadioRecipe, capacityC: number, protoc
 }
 
 describe.each(Object.entries(PROTOCOLS))("%s when all batteries are depleted", (_name, protocol) => {
-  it("shows no activity of dead nodes, and leaves no events pending", () => {
-    fc.assert(
+  it("shows no activity of dead nodes, and leaves no events pending", async () => {
+    await fc.assert(
       fc.property(radioRecipe, fc.constantFrom(0.02, 0.005, 0.001), (recipe, capacityC) => {
         expect(violationsAfterDepletion(recipe, capacityC, protocol)).toEqual([]);
       }),
@@ -222,9 +222,9 @@ describe.each(Object.entries(PROTOCOLS))("%s when all batteries are depleted", (
   });
 });
 
-describe("the invariant checks", () => {
+describe("the invariant checks", async () => {
   const recipe: RadioRecipe = {
-    ...fc.sample(radioRecipe, { seed: 1, numRuns: 1 })[0],
+    ...(await fc.sample(radioRecipe, { seed: 1, numRuns: 1 }))[0],
     positions: [
       { x: 30, y: 0 },
       { x: 0, y: 30 },

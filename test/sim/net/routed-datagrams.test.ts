@@ -1,5 +1,5 @@
 /** Multi-hop datagrams over abstract links. `PLAIN` is a lossless line with node 0 as the gateway; `worldRecipe` is a random network. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -35,8 +35,8 @@ describe("a datagram to the gateway", () => {
     expect(arrivals.sort()).toEqual(allArrivals(spec, bytes).sort());
   });
 
-  it("arrives at most once, and its reply at most once and only at its sender, in small random networks", () => {
-    fc.assert(
+  it("arrives at most once, and its reply at most once and only at its sender, in small random networks", async () => {
+    await fc.assert(
       fc.property(worldRecipe, fc.constantFrom(10, 200), (recipe, bytes) => {
         const arrivals: string[] = [];
         const spec = worldOf(recipe);

@@ -1,5 +1,5 @@
 /** Routes and addresses on random connected graphs with one gateway or several. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { Routes } from "../../../sim/net/routes.ts";
@@ -78,8 +78,8 @@ function checkRoutes(routes: Router, { graph, gateways }: Case): void {
 const routesOf = ({ graph, gateways, loss }: Case) => new Routes(graph, gateways, loss);
 
 describe("routes in a connected graph", () => {
-  it("are symmetric, stay within their gateway's network, and give its nodes unique addresses", () => {
-    fc.assert(
+  it("are symmetric, stay within their gateway's network, and give its nodes unique addresses", async () => {
+    await fc.assert(
       fc.property(connected, (network) => checkRoutes(routesOf(network), network)),
       { numRuns: 200 },
     );

@@ -4,7 +4,7 @@
  * that were `sent` and that each node `got`.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { createGilbertElliott } from "../../../models/link/gilbert-elliott.ts";
@@ -63,8 +63,8 @@ const lossy = fc.record({
 });
 
 describe("MQTT over lossy links", () => {
-  it("with QoS 1 delivers every sample to the gateway exactly once", () => {
-    fc.assert(
+  it("with QoS 1 delivers every sample to the gateway exactly once", async () => {
+    await fc.assert(
       fc.property(lossy, fc.constantFrom(0.1, 0.2, 0.3), (recipe, rate) => {
         // Without link retries, four hops lose too much for TCP's eight retransmissions, so the loss is reduced.
         const loss = createBernoulli(recipe.retries === 0 ? rate / 3 : rate);
@@ -77,8 +77,8 @@ describe("MQTT over lossy links", () => {
     );
   });
 
-  it("with QoS 0 delivers no sample twice or out of order", () => {
-    fc.assert(
+  it("with QoS 0 delivers no sample twice or out of order", async () => {
+    await fc.assert(
       fc.property(lossy, fc.constantFrom(0.1, 0.3, 0.6), (recipe, rate) => {
         const spec = quietAfter(recipe, createBernoulli(rate), 300 * SECOND_US);
         const { tally } = tallied(spec, mqtt({ qos: 0 }));
@@ -174,8 +174,8 @@ describe("a node that dies in mid-stream", () => {
     return { ...spec, nodes };
   };
 
-  it("sends nothing more, and leaves no timer pending at itself or at the gateway", () => {
-    fc.assert(
+  it("sends nothing more, and leaves no timer pending at itself or at the gateway", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(0.05, 0.1, 0.15, 0.21), fc.boolean(), fc.nat(2), (capacityC, shared, retries) => {
         const spec = dying({ capacityC, shared, retries });
         const { world, tally } = tallied(spec, mqtt({ qos: 1, keepAlive: 60 * SECOND_US }));

@@ -1,5 +1,5 @@
 /** Each node's transmit queue is a linked list of indices into one shared pool of transmissions. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { NO_TRANSMISSION, TransmissionPool, TransmissionQueues } from "../../../sim/net/transmission-pool.ts";
 
@@ -14,8 +14,8 @@ const step = fc.record({
   position: fc.nat(9),
 });
 
-test("transmission queues match an array model, and remove only their own entries", () => {
-  fc.assert(
+test("transmission queues match an array model, and remove only their own entries", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 120 }), (steps) => {
       const pool = new TransmissionPool();
       const queues = new TransmissionQueues(NODES, pool);

@@ -1,5 +1,5 @@
 // A node is up exactly when no reason keeps it down, and the log of its outages adds up to what the energy ledger did not bill.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLinearBattery } from "../../../models/battery/linear.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -51,9 +51,9 @@ describe("the log's downtime", () => {
     (spec) => withBatteries(spec, PANEL, receiveA / 50),
   );
 
-  it("equals the ledger's under any faults, with empty batteries and with panels", () => {
+  it("equals the ledger's under any faults, with empty batteries and with panels", async () => {
     let overlaps = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(worldRecipe, supplies, outages, (recipe, supply, drawn) => {
         const worlds: World[] = [];
         const spec = withOutages(supply(worldOf(recipe)), drawn);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, RngKeyArray, streamKey } from "../../../models/base/random.ts";
 import { NodeRng } from "../../../sim/node/node-rng.ts";
@@ -8,8 +8,8 @@ const keys = new RngKeyArray(NODES, (node) => deriveKey(streamKey("seed", "node"
 const drawn = (draws: NodeRng, node: number, count: number) => Array.from({ length: count }, () => draws.next(node));
 
 describe("per-node RNG streams", () => {
-  it("are independent of the draws of other nodes", () => {
-    fc.assert(
+  it("are independent of the draws of other nodes", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(NODES - 1), { maxLength: 40 }), (order) => {
         const together = new NodeRng(keys, "seed");
         const mixed = order.map((node) => [node, together.next(node)] as const);

@@ -1,12 +1,12 @@
 // Bursts of texts at a slow processor, against a queue that is worked out sample by sample.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { SampleQueue } from "../../../sim/node/sample-queue.ts";
 
 const small = fc.integer({ min: 1, max: 12 });
 
-it("a sample begins when it has arrived and its predecessors since the boot are done", () => {
-  fc.assert(
+it("a sample begins when it has arrived and its predecessors since the boot are done", async () => {
+  await fc.assert(
     fc.property(
       fc.array(small, { maxLength: 20 }),
       small,

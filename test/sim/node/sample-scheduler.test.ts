@@ -1,8 +1,9 @@
 // The lookahead skips suppressed samples, and must change nothing. Times are a few µs apart here, so that many events coincide.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { World } from "../../../sim/world.ts";
+import { checkProperty } from "../../support/properties.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../support/worlds.ts";
 
@@ -110,7 +111,7 @@ describe("in any network whose events coincide", () => {
 
   it("the lookahead changes no event", () => fc.assert(law(true), { numRuns: 300 }));
 
-  it("the processor is busy whenever a sample has arrived and is unfinished", () => {
+  it("the processor is busy whenever a sample has arrived and is unfinished", async () => {
     const property = fc.property(networks, fc.array(fc.nat(199), { minLength: 5 }), (network, instantsUs) => {
       const { world } = createWorld(network);
       world.run();
@@ -124,10 +125,10 @@ describe("in any network whose events coincide", () => {
         startsUs.reduce((sumUs, startUs) => sumUs + Math.min(network.sampleUs, Math.max(0, atUs - startUs)), 0);
       expect(instantsUs.map((atUs) => world.processors.busyUs(0, atUs))).toEqual(instantsUs.map(busyUs));
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  it("the lookahead does change the events of a faulty protocol that asks for no rescan", () => {
-    expect(fc.check(law(false), { numRuns: 300, endOnFailure: true }).failed).toBe(true);
+  it("the lookahead does change the events of a faulty protocol that asks for no rescan", async () => {
+    expect((await checkProperty(law(false), { numRuns: 300, endOnFailure: true })).failed).toBe(true);
   });
 });

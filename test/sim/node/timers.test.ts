@@ -1,5 +1,5 @@
 /** Timers behave like a map from node and ID to due time, however many run at once. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import type { Clocks } from "../../../sim/node/clocks.ts";
@@ -15,8 +15,8 @@ const step = fc.record({
   delayUs: fc.nat(100),
 });
 
-test("each timer expires once, at the time last set, unless it is cancelled", () => {
-  fc.assert(
+test("each timer expires once, at the time last set, unless it is cancelled", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 60, maxLength: 120 }), (steps) => {
       const kernel = new Kernel();
       const dueUs = Array.from({ length: NODES }, () => new Map<number, number>());

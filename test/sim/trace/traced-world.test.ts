@@ -1,7 +1,7 @@
 // Traces (event logs) of a protocol that floods all samples above LIMIT, on small random networks of abstract links or of radios.
 // Each row names the row that caused it, and `causalityViolations` lists impossible causes. A row is `about` another node or a message;
 // in a "delivered" row, `a` is the hop count. The digest is a hash of the run's events.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { NO_ROW, Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
@@ -31,8 +31,8 @@ describe.each([
   ["links", worldRecipe.map((recipe) => worldOf(recipe)), 40],
   ["radios", radioRecipe.map((recipe) => radioWorldOf(recipe)), 25],
 ] as const)("a trace over %s", (_, specs, numRuns) => {
-  it("does not change the run, whether complete, truncated or profiled", () => {
-    fc.assert(
+  it("does not change the run, whether complete, truncated or profiled", async () => {
+    await fc.assert(
       fc.property(specs, (spec) => {
         const plain = untraced(spec);
         const { world, trace } = traced(spec);
@@ -48,9 +48,9 @@ describe.each([
     );
   });
 
-  it("records every event once, and a valid cause for every row", () => {
+  it("records every event once, and a valid cause for every row", async () => {
     let mostHops = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(specs, (spec) => {
         const { world, trace } = traced(spec);
         const rows = rowsOf(trace);

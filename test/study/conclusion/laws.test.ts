@@ -1,5 +1,5 @@
 /** Laws of the conclusion, on made-up results with a known truth. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { verdictErrors } from "../../../src/run/expect/parse-verdict.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
@@ -32,14 +32,15 @@ const figuresOf = (study, names) =>
     return { settings, value, ratio, limits };
   });
 
-const holds = (law) => fc.assert(fc.asyncProperty(rivals(anyGrid), anyOptions, law), { numRuns: 50 });
+const holds = (law) => fc.assert(fc.property(rivals(anyGrid), anyOptions, law), { numRuns: 50 });
 
 /** The concluded groups of many independent studies. */
-const manyGroups = (protocols, options, numRuns = 200) =>
+const manyGroups = async (protocols, options, numRuns = 200) =>
   Promise.all(
-    fc
-      .sample(protocols, { numRuns, seed: 1 })
-      .map(async (drawn, i) => ({ drawn, ...groupOf(await sweepOf(drawn, { seed: `many ${i}`, ...options })) })),
+    (await fc.sample(protocols, { numRuns, seed: 1 })).map(async (drawn, i) => ({
+      drawn,
+      ...groupOf(await sweepOf(drawn, { seed: `many ${i}`, ...options })),
+    })),
   );
 const shareOf = (list, test) => list.filter(test).length / list.length;
 const deltaOf = ({ protocol, settings }) => settings[pathOf(protocol)];

@@ -2,7 +2,7 @@
  * Made-up sweeps with a known truth. A filter at delta d has a mean error of d / 100 and uses cost / d joules.
  * Noise is keyed by seed and kind, so a copy of a protocol has the same runs. `sweepOf` runs a grid and the runs that limits add.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import seedrandom from "seedrandom";
 import { sweepAnswer } from "../../../src/features/answer/index.ts";
 import { toStudyResult } from "../../../src/features/sweep/study-report.ts";

@@ -1,5 +1,5 @@
 /** Every output agrees with the conclusion: in names, figures and warnings, and in every format. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { contradictions } from "../../support/contradictions.ts";
@@ -20,7 +20,7 @@ function withWarnings(study) {
 describe("the conclusion", () => {
   it("is contradicted by no other output", () =>
     fc.assert(
-      fc.asyncProperty(rivals(anyGrid), anyOptions, async (protocols, options) => {
+      fc.property(rivals(anyGrid), anyOptions, async (protocols, options) => {
         const result = resultOf(withWarnings(await sweepOf([PERIODIC, ...protocols], options)));
         expect(result.savings).toHaveLength(1);
         expect(contradictions(result)).toEqual([]);

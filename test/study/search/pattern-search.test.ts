@@ -1,5 +1,5 @@
 // The search on made-up problems whose optimum is known.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { searchSettings } from "../../../src/study/search/pattern-search.ts";
 
@@ -51,7 +51,7 @@ const starts = fc.integer({ min: 10, max: 40 });
 describe("the pattern search", () => {
   it("ends on the last value within the limit, from either side", async () => {
     await fc.assert(
-      fc.asyncProperty(limits, starts, async (limit, start) => {
+      fc.property(limits, starts, async (limit, start) => {
         const { problem, scoreOf, best } = problemOf({ limit, start, modes: ONE_MODE });
         const { settings, steps, isBudgetSpent } = await searchSettings(problem);
         expect(scoreOf(settings).objective).toBe(best);
@@ -307,7 +307,7 @@ describe("the pattern search", () => {
 
   it("never exceeds its budget", async () => {
     await fc.assert(
-      fc.asyncProperty(limits, fc.integer({ min: 8, max: 80 }), async (limit, budget) => {
+      fc.property(limits, fc.integer({ min: 8, max: 80 }), async (limit, budget) => {
         const { problem } = problemOf({ limit, budget, modes: [...ONE_MODE, { gain: 2, latency: 3 }] });
         await searchSettings(problem);
         expect(problem.runsSpent()).toBeLessThanOrEqual(budget);

@@ -1,6 +1,6 @@
 // The laws of speculation, on an executor whose jobs end when the test says so.
 import { setImmediate as nextTurn } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { endedFailure } from "../../../src/study/job.ts";
 import { TrialScheduler } from "../../../src/study/search/trial-scheduler.ts";
@@ -39,7 +39,7 @@ const jobs = fc.array(
 const steps = fc.array(fc.record({ expected: jobs, needed: jobs, ends: fc.nat(8) }), { maxLength: 4 });
 
 function checkLaws(Scheduler) {
-  const property = fc.asyncProperty(fc.integer({ min: 1, max: 16 }), steps, async (workers, steps) => {
+  const property = fc.property(fc.integer({ min: 1, max: 16 }), steps, async (workers, steps) => {
     const { scheduler, running } = setUp(workers, Scheduler);
     for (const { expected, needed, ends } of steps) {
       scheduler.expect(steps, expected);

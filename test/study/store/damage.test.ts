@@ -5,7 +5,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { checkPlan } from "../../../src/study/store/checksums.ts";
 import { DamagedResultsError, deleteResults } from "../../../src/study/store/damaged-results.ts";
@@ -91,7 +91,7 @@ describe("a file with one flipped bit", () => {
     const bytes = readFileSync(path);
     const found = { same: 0, refused: 0 };
     await fc.assert(
-      fc.asyncProperty(fc.nat(bytes.length - 1), fc.nat(7), async (byteIndex, bit) => {
+      fc.property(fc.nat(bytes.length - 1), fc.nat(7), async (byteIndex, bit) => {
         const corrupted = Buffer.from(bytes);
         corrupted[byteIndex] ^= 1 << bit;
         const copy = newPath();

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { createUnflattener, visitNumbers } from "../../../src/study/store/flat-metrics.ts";
 import { readPlanIdentity } from "../../../src/study/store/plan-identity.ts";
@@ -76,7 +76,7 @@ describe("the result store", () => {
       reopens: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 30 }), async (steps) => {
         const path = join(folder, `${++files}.sqlite`);
         let store = await SweepStore.open(path);
         store.plan(planOf([["a1", "a2", "a3", "a4"]]), planned);
@@ -204,8 +204,8 @@ describe("metrics as columns", () => {
     return members.every(([, one]) => one === null) ? null : Object.fromEntries(members);
   };
 
-  it("survive a round trip through flattening", () => {
-    fc.assert(
+  it("survive a round trip through flattening", async () => {
+    await fc.assert(
       fc.property(tree, (metrics) => {
         const [paths, values] = [[], []];
         visitNumbers(metrics, (path, value) => {

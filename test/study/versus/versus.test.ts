@@ -1,5 +1,5 @@
 /** The comparison of MQTT and Resonance, on made studies. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { chooseAnswerFigure } from "../../../src/features/plot/answer-figure.ts";
@@ -320,13 +320,13 @@ describe("a claim", () => {
     expect(claimOf({ days: 200, updates: 30 }).gains).toEqual([]);
   });
 
-  it("is the same whichever side gains", () => {
+  it("is the same whichever side gains", async () => {
     const figures = fc.record({
       pdr: fc.constantFrom(1, 0.99, 0.9, 0.5),
       nrmse: fc.constantFrom(0.01, 0.02, 0.021),
       bytesOnAir: fc.integer({ min: 100, max: 1000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(figures, figures, fc.integer({ min: 106, max: 900 }), (a, b, days) => {
         const claim = claimOf({ ...a, days }, b);
         expect(claimOf(b, { ...a, days })).toEqual({ ...claim, subject: 1 - claim.subject });

@@ -3,7 +3,7 @@
  * phase-locked, and `unheard` is the text of a missed event. The chart "belief" shows ground truth and the sink's estimate, and
  * "heard" lists text events.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parse, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { describe, expect, it } from "vitest";
@@ -296,8 +296,8 @@ describe("plotted values", () => {
       .filter((bar) => bar.protocol === protocol)
       .reduce((sum, { value }) => sum + value, 0);
 
-  it("of the energy chart match the result", () => {
-    fc.assert(
+  it("of the energy chart match the result", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-6, max: 1e6, noNaN: true }), fc.integer({ min: 1, max: 8 }), (size, count) => {
         const protocols = AWKWARD_NAMES.slice(0, count);
         const result = madeResult({ protocols, nodes: 3, size });

@@ -1,6 +1,6 @@
 /** What a headline rests on: the default objective, the causes of a ratio, and the values of a factor that meet the limits. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
@@ -195,12 +195,12 @@ it("--at gives LaTeX one table, with each protocol at that error instead of the 
   expect(answerLatex(answer).match(/begin\{tabular/g)).toHaveLength(1);
 });
 
-it("a summary's numbers have at most three significant digits, unless those would round up to 100", () => {
+it("a summary's numbers have at most three significant digits, unless those would round up to 100", async () => {
   expect(formatMeasured({ value: 100, low: 99.97, high: 100 })).toMatchObject({ value: "100", low: "99.9" });
   const digitsOf = (text: string) =>
     (text.includes(".") ? text : text.replace(/[0,]+$/, "")).replace(/\D/g, "").replace(/^0+/, "");
   const values = fc.oneof(fc.double({ min: 0.01, max: 1e6, noNaN: true }), fc.constantFrom(3.1, 9.996, 99.97, 999.7));
-  fc.assert(
+  await fc.assert(
     fc.property(values, fc.double({ min: 1e-5, max: 3, noNaN: true }), (value, part) => {
       const texts = Object.values(formatMeasured({ value, low: value / (1 + part), high: value * (1 + part) }));
       const most = Math.max(3, digitsBelowHundred(value));

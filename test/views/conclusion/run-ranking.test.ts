@@ -3,7 +3,7 @@
  * By default, MQTT (named "m" in the scenario) has a network lifetime of 5 years, and Resonance ("r") one of 7 years.
  * `trueEvents` counts alarms, and `events` counts them once per subscriber.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
 import type { Metrics } from "../../../src/run/result.ts";
@@ -55,9 +55,9 @@ describe("the conclusion of a run", () => {
     expect(eligibleIn(withResonance(metrics))).toEqual(["m"]);
   });
 
-  it("does not depend on the number of subscribers, and never favours a protocol that misses half of the events", () => {
+  it("does not depend on the number of subscribers, and never favours a protocol that misses half of the events", async () => {
     const events = fc.integer({ min: 1, max: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(events, fc.nat(300), fc.integer({ min: 1, max: 60 }), (trueEvents, missed, subscribers) => {
         fc.pre(missed <= trueEvents);
         const withSubscribers = (each: number) => {
@@ -72,9 +72,9 @@ describe("the conclusion of a run", () => {
     );
   });
 
-  it("never favours a protocol whose PDR is below 95 % of the other's", () => {
+  it("never favours a protocol whose PDR is below 95 % of the other's", async () => {
     const ratio = fc.double({ min: 0, max: 1, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(ratio, ratio, fc.double({ min: 0.01, max: 9, noNaN: true }), (mqttPdr, resonancePdr, years) => {
         const [best] = eligibleIn(
           resultOf({
@@ -133,8 +133,8 @@ describe("the conclusion of any run", () => {
   /** Metrics that results of version 0.1.0 may lack. */
   const NEWER = ["events", "trueEvents", "missedEvents", "channelLoad", "detectionDelayS"] as const;
 
-  it("consists of well-formed sentences, even if metrics are missing, infinite or zero", () => {
-    fc.assert(
+  it("consists of well-formed sentences, even if metrics are missing, infinite or zero", async () => {
+    await fc.assert(
       fc.property(fc.array(protocol, { minLength: 1, maxLength: 6 }), fc.boolean(), (protocols, isOld) => {
         const old = isOld ? (Object.fromEntries(NEWER.map((name) => [name, undefined])) as Partial<Metrics>) : {};
         const made = protocols.map((one, i) => [`p${i}`, { ...mqttMetrics, ...one, ...old }]);

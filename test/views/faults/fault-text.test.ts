@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { buildFaultTable } from "../../../src/views/faults/fault-table.ts";
 import { faultNotes, faultSentences } from "../../../src/views/faults/fault-text.ts";
@@ -86,12 +86,12 @@ it("the table's durations have at most two units", () => {
   ]);
 });
 
-it("a fault's summary is at most 100 characters long", () => {
+it("a fault's summary is at most 100 characters long", async () => {
   const number = fc.option(fc.integer({ min: 0, max: 1e7 }), { nil: undefined });
   const any = fc.record({
     ...{ strikes: fc.integer({ min: 1, max: 120 }), missed: number, late: number },
     ...{ heardAgainS: number, unheard: number, energyS: number },
   });
   const lengths = (one, other) => faultSentences(reportOf(one, other)).map(({ length }) => length);
-  fc.assert(fc.property(any, any, (one, other) => lengths(one, other).every((length) => length <= 100)));
+  await fc.assert(fc.property(any, any, (one, other) => lengths(one, other).every((length) => length <= 100)));
 });

@@ -4,7 +4,7 @@
  */
 
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { uncodedDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { embeddedJson, escapeHtml, html, keepUnitsTogether } from "../../../reports/page/html.ts";
@@ -138,7 +138,7 @@ const text = fc.oneof(
 const elementsOf = (text: string) => text.match(/<\/?[a-z!][^\s>]*/gi);
 
 describe("user text", () => {
-  it("adds no element, attribute or script to a page", () => {
+  it("adds no element, attribute or script to a page", async () => {
     const pageWith = (name: string, words: string) => {
       const { mqtt, resonance } = pageResult.protocols;
       return samplePage({
@@ -162,7 +162,7 @@ describe("user text", () => {
         .match(/<[^>]*>/g)!
         .map((tag) => tag.replace(/"[^"]*"/g, '""'));
     const expectedAttributes = attributes(pageWith("", "x"));
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, (name, words) => {
         const page = pageWith(name, words);
         expect(elementsOf(page)).toEqual(expected);
@@ -175,8 +175,8 @@ describe("user text", () => {
     expect(elementsOf(pageWithoutCharts.replace("</h1>", "</h1><b>"))).not.toEqual(elementsOf(pageWithoutCharts));
   });
 
-  it("is escaped in markup, and survives a round trip through embedded JSON", () => {
-    fc.assert(
+  it("is escaped in markup, and survives a round trip through embedded JSON", async () => {
+    await fc.assert(
       fc.property(text, (words) => {
         expect(escapeHtml(words)).not.toMatch(/[<>"']/);
         expect(html`<i title="${words}">${words}</i>`.markup.match(/[<>]/g)).toHaveLength(4);

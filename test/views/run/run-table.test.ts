@@ -2,7 +2,7 @@
  * The terminal table of a run's metrics. `sample` is a synthetic result with fixed values, some of them undefined for Resonance.
  * A row's cells are Resonance, Resonance ÷ MQTT (for metrics that have a ratio) and MQTT. A digest is a hash of a run's events.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
@@ -176,8 +176,8 @@ function withProtocols(count: number): RunResult {
 const longest = (text: string) => Math.max(...text.split("\n").map(displayWidth));
 
 describe("the width limit", () => {
-  it("is respected from 60 columns up, for any number of protocols", () => {
-    fc.assert(
+  it("is respected from 60 columns up, for any number of protocols", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 60, max: 200 }), fc.integer({ min: 1, max: 9 }), (width, count) => {
         const table = renderTable(withProtocols(count), { width, colour: false });
         expect(longest(table)).toBeLessThanOrEqual(width);

@@ -1,5 +1,5 @@
 /** Swept values are YAML texts. Their labels in tables and on axes keep only what distinguishes them from each other. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toSweptValue } from "../../../src/scenario/sweep/format-value.ts";
 import { SettingNames } from "../../../src/views/study/setting-names.ts";
@@ -59,7 +59,7 @@ describe("the labels of a setting's values", () => {
     expect(valueLabels(values)).toEqual(labels);
   });
 
-  it("are distinct, not empty and free of YAML, for any nesting", () => {
+  it("are distinct, not empty and free of YAML, for any nesting", async () => {
     const { value } = fc.letrec((tie) => ({
       value: fc.oneof(
         { maxDepth: 4 },
@@ -68,7 +68,7 @@ describe("the labels of a setting's values", () => {
         fc.dictionary(fc.constantFrom("kind", "link", "a, b", "constructor", "0"), tie("value"), { maxKeys: 3 }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(value.map(toSweptValue), { maxLength: 5 }), (values) => {
         const labels = valueLabels(values);
         expect(new Set(labels).size).toBe(values.length);

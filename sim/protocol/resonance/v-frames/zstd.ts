@@ -78,7 +78,7 @@ type OffsetLocator = (inner: number) => { readonly offset?: number };
 function scanFrame(bytes: Uint8Array, locate: OffsetLocator): Pick<ZstdHeader, "contentSize" | "windowAt"> {
   const { start, contentSize, hasChecksum, windowAt } = readHeader(bytes, locate);
   let position = start;
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     requireBytes(bytes, position + BLOCK_HEADER_BYTES, locate);
     const head = bytes[position] | (bytes[position + 1] << 8) | (bytes[position + 2] << 16);
     isLast = (head & 1) === 1;

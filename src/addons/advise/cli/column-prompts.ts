@@ -31,7 +31,7 @@ export const readAsking = Effect.fnUntraced(function* <Flags extends object, Res
   read: (flags: Flags) => Result,
   commandOf: (flags: Flags) => string,
 ) {
-  for (let flags = typed; ; ) {
+  for (let flags = typed; ;) {
     const result = yield* attemptRead(() => {
       try {
         return read(flags);

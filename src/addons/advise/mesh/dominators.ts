@@ -37,7 +37,7 @@ export function computeRelayDependence(topology: MeshTopology) {
     );
     return predecessors.reduce((idom, other) => (idom === NONE ? other : intersect(idom, other)), NONE);
   };
-  for (let hasConverged = false; !hasConverged; ) {
+  for (let hasConverged = false; !hasConverged;) {
     hasConverged = true;
     for (const vertex of order) {
       const found = findDominator(vertex);

@@ -39,7 +39,7 @@ export function readWav(bytes: Buffer): Waveform {
  */
 function includePadBytes(bytes: Buffer): Buffer {
   const oddSizes: number[] = [];
-  for (let at = 12; at + 8 <= bytes.length; ) {
+  for (let at = 12; at + 8 <= bytes.length;) {
     if (bytes.toString("latin1", at, at + 4) === "data") {
       const copy = oddSizes.length > 0 ? Buffer.from(bytes) : bytes;
       for (const field of oddSizes) copy.writeUInt32LE(bytes.readUInt32LE(field) + 1, field);

@@ -9,12 +9,7 @@ import type { ClusterNetwork } from "./network-option.ts";
 
 /** A component of the time per token. */
 export type CostKind =
-  | "memory bandwidth"
-  | "arithmetic"
-  | "time per layer"
-  | "network delay"
-  | "network rate"
-  | "program";
+  "memory bandwidth" | "arithmetic" | "time per layer" | "network delay" | "network rate" | "program";
 
 export interface SpeedEstimate {
   /** Summed over users. */

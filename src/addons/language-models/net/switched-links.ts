@@ -328,7 +328,7 @@ export class SwitchedLinks extends BaseLinks implements StochasticLinkLayer {
 
   /** Discards everything from the first missing message on. */
   private close(edge: number): void {
-    for (let index = this.firstMissing(edge); index !== NO_TRANSMISSION; ) {
+    for (let index = this.firstMissing(edge); index !== NO_TRANSMISSION;) {
       const message = this.pool.at(index);
       const { next } = message;
       message.isAborted = true;

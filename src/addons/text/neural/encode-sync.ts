@@ -9,11 +9,11 @@ import type { InputTable } from "../../../../models/encoder/sentence/input-table
 import { MINI_LM } from "../../../../models/encoder/sentence/transformer-cost.ts";
 import type { EncodedText, TextNetwork } from "../../../../models/encoder/text-network.ts";
 import { bundledOrSource } from "../../../bundle/bundled.mjs";
-import { defaultCacheFolder } from "../../../bundle/user-cache.mjs";
 import { callBlocking } from "../../../platform/node/blocking-call.ts";
 import { sha256Hex } from "../../../run/store/sha256.ts";
 import type { DryOutcome, EncodeRequest } from "../../addon.ts";
 import { type Answer, type EncodeJob, type EncodeResult, fromAnswer } from "./encode-job.ts";
+import { defaultCacheFolder } from "./user-cache.ts";
 
 const isSource = import.meta.url.endsWith(".ts");
 const workerUrl = isSource

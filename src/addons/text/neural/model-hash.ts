@@ -1,13 +1,13 @@
 /** Hashes a local neural network with all its files. */
 import { existsSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { defaultCacheFolder } from "../../../bundle/user-cache.mjs";
 import { withSlashes } from "../../../platform/node/display-path.ts";
 import { hashFile } from "../../../platform/node/text-file.ts";
 import { tryRead } from "../../../platform/node/try-read.ts";
 import { sha256Hex } from "../../../run/store/sha256.ts";
 import { isModelFile } from "./sentence/model-folder.ts";
 import { hashTfjsModel } from "./tfjs-model-files.ts";
+import { defaultCacheFolder } from "./user-cache.ts";
 
 /** The hash of a sentence model's folder, or of a graph's model.json with its parts; `undefined` for any other path. */
 export function hashModel(path: string): string | undefined {

@@ -80,7 +80,7 @@ export class CandidateRuns {
     const key = parametersKey({ ...request.settings, ...request.cutOut });
     if (request.length !== undefined || this.#warmupsUs.has(key)) return this.#run(request, this.lengthOf(request));
     const base = this.#job.length;
-    for (let { warmupUs } = base; ; ) {
+    for (let { warmupUs } = base; ;) {
       const outcome = await this.#run(request, { ...base, warmupUs });
       const longerUs = "arm" in outcome ? longerWarmupUs(base, warmupUs, outcome) : undefined;
       if (longerUs === undefined) {

@@ -23,7 +23,7 @@ export async function exchangeChoices(
   const rivals = new Map(
     sites.flatMap(({ jobs }) => jobs.map((job) => [job, jobs.filter((other) => other !== job)] as const)),
   );
-  for (let hasChanged = true; hasChanged; ) {
+  for (let hasChanged = true; hasChanged;) {
     const before = new Map(Array.from(finished, ([job, { chosen }]) => [job, chosen]));
     const offersTo = (job: SearchJob): readonly Parameters[] => [
       ...(neighbours.get(job) ?? []).map((neighbour) => before.get(neighbour)!),

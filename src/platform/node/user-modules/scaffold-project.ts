@@ -4,7 +4,6 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
-import { nodeBuilds } from "../../../bundle/own-node.mjs";
 import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
 import { makeFolder, renamePath } from "../fs-helpers.ts";
 import { FolderError } from "../result-folder.ts";
@@ -14,7 +13,7 @@ const VALID_NAME = /^[a-z][a-z0-9-]{0,31}$/;
 
 /** Node runs the files as they are; the compiler only checks them. */
 const COMPILER_OPTIONS = {
-  target: "es2023",
+  target: "es2025",
   module: "nodenext",
   strict: true,
   noEmit: true,
@@ -87,7 +86,7 @@ function firmwareFiles(name: string): Map<string, string> {
   return new Map(files.map((file) => [rename(file), read(file)]));
 }
 
-/** Depends on this installation, and on the Node, types, compiler and test runner that it is tested with. */
+/** Depends on this installation, and on the types, compiler and test runner that it is tested with. */
 function createPackageJson(family: CustomFamily, name: string, absolute: string): object {
   const manifest = JSON.parse(readFileSync(join(PACKAGE_ROOT, "package.json"), "utf8"));
   const { typescript, vitest, "@types/node": nodeTypes } = manifest.devDependencies ?? {};
@@ -96,12 +95,12 @@ function createPackageJson(family: CustomFamily, name: string, absolute: string)
     name,
     private: true,
     type: "module",
+    engines: manifest.engines,
     scripts: {
       start: `resonance sweep ${name}.yaml --seeds 5 --out out`,
       test: `tsc && ${hunts ? "vitest run" : "node --test"} ${name}.test.ts`,
     },
     dependencies: { "resonance-sim": `file:${relative(absolute, PACKAGE_ROOT).split(sep).join("/")}` },
     devDependencies: { "@types/node": nodeTypes, typescript, ...(hunts && { vitest }) },
-    optionalDependencies: nodeBuilds(),
   };
 }

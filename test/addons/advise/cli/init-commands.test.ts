@@ -3,7 +3,7 @@
  * Downloads all-MiniLM-L6-v2 (91 MB) into Python's cache, unless it is there.
  */
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import { requireOpened } from "../../../../src/platform/node/load-scenario.ts";
@@ -71,7 +71,7 @@ const TOO_FAST_FOR_COMPUTER = { kind: "dense", rows: 600, nodes: 1, spanS: 5 };
 it(
   "prints commands whose scenarios can be set up",
   async () => {
-    const property = fc.asyncProperty(logs(2, 40 * YEAR_S), async (log) => {
+    const property = fc.property(logs(2, 40 * YEAR_S), async (log) => {
       for (const command of await printedCommands(log)) setUp(command);
     });
     const examples = [
@@ -91,7 +91,7 @@ it.each([
 ])(
   "prints commands that run to their reports, for logs of %s",
   async (_, arbitrary, numRuns) => {
-    const property = fc.asyncProperty(arbitrary, async (log) => {
+    const property = fc.property(arbitrary, async (log) => {
       for (const [at, command] of (await printedCommands(log)).entries()) {
         const { code, stderr } = await called(...command, "--out", join(temporary.folder, `out-${drafts}-${at}`));
         expect(code, stderr).toBe(0);

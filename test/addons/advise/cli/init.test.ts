@@ -1,5 +1,5 @@
 /** `resonance init` drafts a scenario from a CSV log: it asks for the columns, suggests a deadband, and invents no alarm. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { SettingError } from "../../../../models/base/setting-error.ts";
@@ -44,9 +44,9 @@ describe("the scenario drafted for a log", () => {
     expect(draftScenario("my.csv", text, DEFAULTS).isTextLog).toBe(true);
   });
 
-  it("is valid for any readings", () => {
+  it("is valid for any readings", async () => {
     const number = fc.double({ min: -1e9, max: 1e9, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(number, { minLength: 2, maxLength: 60 }), (values) => {
         const { settings } = drafted(log("time,value", (time, i) => `${time},${values[i]}`, values.length));
         expect(settings.sensor).toMatchObject({ kind: "csv", file: "my log.csv", timestamp: "time" });

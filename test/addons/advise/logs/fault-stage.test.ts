@@ -1,5 +1,5 @@
 /** The last stage of `advise` reruns the protocols with injected faults, within a budget that is counted in simulation runs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { planFaultRuns, runFaultStage } from "../../../../src/addons/advise/logs/fault-stage.ts";
 import { noFaultsNote } from "../../../../src/addons/advise/logs/hints.ts";
@@ -10,8 +10,8 @@ const FAULTS = commonFaults(86_400, { gateways: 1, hasRelays: true });
 /** A plan runs each of its (protocol, fault) pairs once per seed. */
 const runCount = ({ seedCount, pairs }) => seedCount * pairs.length;
 
-it("keeps the fault runs within the budget", () => {
-  fc.assert(
+it("keeps the fault runs within the budget", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 200 }), (protocolCount, budget) => {
       const protocols = Array.from({ length: protocolCount }, (_, i) => i);
       expect(runCount(planFaultRuns(protocols, FAULTS, budget))).toBeLessThanOrEqual(budget);

@@ -1,5 +1,5 @@
 /** `computeRelayDependence` against brute force. `cutOff[v]` lists the vertices that lose every path to a gateway if v fails. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { computeRelayDependence } from "../../../../src/addons/advise/mesh/dominators.ts";
 
@@ -36,8 +36,8 @@ const meshes = fc
   });
 
 describe("the dependents of a node", () => {
-  it("are the nodes that reach no gateway without it", () => {
-    fc.assert(
+  it("are the nodes that reach no gateway without it", async () => {
+    await fc.assert(
       fc.property(meshes, (mesh) => {
         const { isReached, cutOff } = computeRelayDependence(mesh);
         const all = reachedWithout(mesh, undefined);

@@ -1,7 +1,7 @@
 // Measured link logs (LoRaWAN uplink logs, K7 traces, link tables) parsed into frames sent and received (`heard`) per link.
 // In an uplink log, losses are inferred from gaps in the frame counter `fcnt`; the default device is "d" and the default gateway "g".
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { readLinkLog } from "../../../../src/addons/importers/links/link-log.ts";
@@ -37,7 +37,7 @@ function uplinks(rows) {
 const counted = (counters) => uplinks(counters.map((fcnt) => ({ at: fcnt, fcnt })));
 
 describe("an uplink log", () => {
-  it("recovers the loss pattern in either row order and across a counter wrap", () => {
+  it("recovers the loss pattern in either row order and across a counter wrap", async () => {
     const patterns = fc.array(fc.boolean(), { maxLength: 16 });
     const property = fc.property(patterns, fc.constantFrom(0, 2 ** 16, 2 ** 32), fc.boolean(), (middle, wrap, flip) => {
       const pattern = [true, ...middle, true];
@@ -46,7 +46,7 @@ describe("an uplink log", () => {
       expect(samples.map(({ heard }) => heard === 1)).toEqual(pattern);
       expect(samples.map(({ timeUs }) => timeUs)).toEqual(pattern.map((_, at) => (START_S + at * 60) * 1e6));
     });
-    fc.assert(property, { seed: 1, numRuns: 60 });
+    await fc.assert(property, { seed: 1, numRuns: 60 });
   });
 
   it.each([
@@ -276,9 +276,9 @@ describe("a plausibility warning", () => {
     expect(codes(counted(range(80).flatMap((i) => (i % 7 === 3 ? [] : 2 * i))))).toEqual(["regular-gaps"]);
   });
 
-  it("is not given for random loss at any rate", () => {
+  it("is not given for random loss at any rate", async () => {
     for (const percent of [10, 50, 90]) {
-      const draws = fc.sample(fc.noBias(fc.nat(99)), { seed: percent, numRuns: 1000 });
+      const draws = await fc.sample(fc.noBias(fc.nat(99)), { seed: percent, numRuns: 1000 });
       expect(codes(counted(draws.flatMap((draw, i) => (draw < percent ? [] : i))))).toEqual([]);
     }
   });

@@ -1,8 +1,9 @@
 /** A reader asks what a column means, and its heading decides nothing. All rows are model-written. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatQuestion } from "../../../../src/addons/importers/log/open-questions.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { choicesOf, messagesOf, questionsOf, understood } from "./support.ts";
 
 const at = (row, stepS = 600) => new Date(Date.UTC(2026, 3, 16) + row * stepS * 1000).toISOString();
@@ -24,12 +25,12 @@ describe("the column of values", () => {
     expect(understood(pond("BV (Volts),DO (mg/l)"), { value: "DO (mg/l)" }).first.value).toBe(8);
   });
 
-  it("is asked for under any headings", () => {
+  it("is asked for under any headings", async () => {
     const headings = ["temperature", "value", "battery", "rssi", "id", "noise", "message", "count", "level", "text"];
     const property = fc.property(fc.shuffledSubarray(headings, { minLength: 2, maxLength: 2 }), (names) => {
       expect(choicesOf(pond(names.join()))).toEqual({ value: [...names, "all"] });
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it.each([
@@ -132,11 +133,13 @@ describe("all questions come at once", () => {
 
   it("for any columns", () => fc.assert(law(choicesOf), { seed: 1 }));
 
-  it("broken twin: not if the first round has only one", () => {
+  it("broken twin: not if the first round has only one", async () => {
     expect(
-      fc.check(
-        law((text) => ({ value: choicesOf(text).value })),
-        { seed: 1 },
+      (
+        await checkProperty(
+          law((text) => ({ value: choicesOf(text).value })),
+          { seed: 1 },
+        )
       ).failed,
     ).toBe(true);
   });

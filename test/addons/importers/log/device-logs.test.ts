@@ -1,6 +1,6 @@
 // Logs of firmware, whose times count from boot. All lines are model-written.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseLogLine } from "../../../../models/data/table/log-lines.ts";
 import { toLogText } from "../../../../models/data/table/sample.ts";
@@ -25,12 +25,12 @@ describe("times since boot", () => {
     ["ROS", (ms: number) => `${(ms / 1e3).toFixed(9)} INFO app: report was sent`],
     ["ESP-IDF", (ms: number) => `I (${ms}) app: report was sent`],
     ["ESP-IDF in colour", (ms: number) => `\u001b[0;32mI (${ms}) app: report was sent\u001b[0m`],
-  ])("of %s keep the order of the boots, and each boot's intervals", (_, lineAt) => {
+  ])("of %s keep the order of the boots, and each boot's intervals", async (_, lineAt) => {
     const anyBoot = fc.record({
       stepMs: fc.constantFrom(200, 60e3, 7 * 3600e3, 60 * 3600e3),
       count: fc.integer({ min: 3, max: 7 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyBoot, { minLength: 1, maxLength: 5 }), (boots) => {
         const stampsMs = boots.flatMap(({ stepMs, count }) =>
           Array.from({ length: count }, (_, k) => (k < 2 ? 30 + k : k * stepMs)),

@@ -1,7 +1,7 @@
 // `understood` detects a log's format and returns its summary. The fixture (`READINGS`, `lines`) has 12 readings, 600 s apart from
 // 2026-03-14 13:00: `value` starts at 21.4 and ends at 21.1, and `other` runs from 40 to 44.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRecord } from "../../../../models/data/table/records.ts";
 import { choicesOf, lines, READINGS, understood } from "./support.ts";
@@ -90,7 +90,7 @@ describe("a JSON log", () => {
   it.each([
     ["as JSON Lines", `[\n${lines((r) => `at ${r.clock} ${JSON.stringify(odd(r), undefined, r.i % 3)},`)}]`],
     ["in one object", JSON.stringify({ channel, feeds: READINGS.map(odd) }, undefined, 1)],
-  ])("gives the same records for any chunk boundaries, %s", (_, text) => {
+  ])("gives the same records for any chunk boundaries, %s", async (_, text) => {
     const recordsOf = (pieces: readonly string[]) => {
       const records: unknown[] = [];
       forEachRecord(pieces, "{", "x", (cells, line) => {
@@ -102,7 +102,7 @@ describe("a JSON log", () => {
     const whole = recordsOf([text]);
     // The header and 12 readings.
     expect(whole).toHaveLength(13);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(text.length), { maxLength: 20 }), (cuts) => {
         const at = [0, ...cuts.sort((a, b) => a - b), text.length];
         expect(recordsOf(at.slice(1).map((end, k) => text.slice(at[k], end)))).toEqual(whole);

@@ -1,9 +1,10 @@
 /** Overlapping exports are read once; equal measurements are all kept. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { inspectLogText } from "../../../../src/addons/advise/draft/inspect-log.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
+import { checkProperty } from "../../../support/properties.ts";
 
 const time = (i: number) => new Date(Date.UTC(2026, 9, 25, 0, 10 * i)).toISOString().slice(0, 19);
 const range = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => from + i);
@@ -43,11 +44,13 @@ describe("overlapping exports", () => {
 
   it("give the readings of a single export", () => fc.assert(readsOnce(String), { seed: 1 }));
 
-  it("broken twin: not if the second has other digits", () => {
+  it("broken twin: not if the second has other digits", async () => {
     expect(
-      fc.check(
-        readsOnce((row) => `${row}.0`),
-        { seed: 1 },
+      (
+        await checkProperty(
+          readsOnce((row) => `${row}.0`),
+          { seed: 1 },
+        )
       ).failed,
     ).toBe(true);
   });

@@ -1,10 +1,11 @@
 /** A table written in any combination of forms is read back to the same readings. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import type { LogHints } from "../../../../src/input/log/log-hints.ts";
 import { decodeText } from "../../../../src/platform/node/file-text.ts";
+import { checkProperty } from "../../../support/properties.ts";
 
 const two = (number: number) => String(number).padStart(2, "0");
 const calendar = (date: Date) => [date.getUTCFullYear(), two(date.getUTCMonth() + 1), two(date.getUTCDate())] as const;
@@ -123,17 +124,17 @@ function expectRoundTrip(form: Form, rows: readonly Written[], hints: LogHints =
 }
 
 describe("a table of readings", () => {
-  it("round-trips in every combination of formats", () => {
-    fc.assert(
+  it("round-trips in every combination of formats", async () => {
+    await fc.assert(
       fc.property(written, readings, (form, rows) => expectRoundTrip(form, rows)),
       { numRuns: 400 },
     );
   });
 
-  it("fails to round-trip with a deliberately wrong date order", () => {
+  it("fails to round-trip with a deliberately wrong date order", async () => {
     const wrong = fc.property(written, readings, (form, rows) =>
       expectRoundTrip(form, rows, { dateOrder: "month-day-year" }),
     );
-    expect(fc.check(wrong).failed).toBe(true);
+    expect((await checkProperty(wrong)).failed).toBe(true);
   });
 });

@@ -1,7 +1,7 @@
 // `textIn` unpacks the bytes of a file named "my.file" to text. Its option `most` is the size limit in bytes, and `part` selects
 // a file in an archive or a sheet in a workbook.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { compressors } from "hyparquet-compressors";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { describe, expect, it } from "vitest";
@@ -20,22 +20,18 @@ const bytesOf = (text: string) => new TextEncoder().encode(text);
 describe("a compressed text", () => {
   it("round-trips through gzip, zip and nested archives", async () => {
     await fc.assert(
-      fc.asyncProperty(
-        fc.string({ unit: "grapheme", minLength: 1 }),
-        fc.integer({ min: 0, max: 3 }),
-        async (text, way) => {
-          const bytes = bytesOf(text);
-          const half = bytes.length >> 1;
-          const ways = [
-            () => gzip(bytes),
-            () => Buffer.concat([gzip(bytes.subarray(0, half)), gzip(bytes.subarray(half))]),
-            () => archive({ "a.csv": bytes }),
-            () => gzip(archive({ "logs/a.csv": bytes, "__MACOSX/._a.csv": "x", "logs/.DS_Store": "x" })),
-          ];
-          fc.pre(!["\x1f\x8b", "PK", "PAR1"].some((signature) => text.startsWith(signature)));
-          expect(await textIn(ways[way]!())).toBe(new TextDecoder().decode(bytes));
-        },
-      ),
+      fc.property(fc.string({ unit: "grapheme", minLength: 1 }), fc.integer({ min: 0, max: 3 }), async (text, way) => {
+        const bytes = bytesOf(text);
+        const half = bytes.length >> 1;
+        const ways = [
+          () => gzip(bytes),
+          () => Buffer.concat([gzip(bytes.subarray(0, half)), gzip(bytes.subarray(half))]),
+          () => archive({ "a.csv": bytes }),
+          () => gzip(archive({ "logs/a.csv": bytes, "__MACOSX/._a.csv": "x", "logs/.DS_Store": "x" })),
+        ];
+        fc.pre(!["\x1f\x8b", "PK", "PAR1"].some((signature) => text.startsWith(signature)));
+        expect(await textIn(ways[way]!())).toBe(new TextDecoder().decode(bytes));
+      }),
       { numRuns: 60 },
     );
   });
@@ -132,7 +128,7 @@ function recordsOf(csv: string): readonly (readonly string[])[] {
 describe("a workbook", () => {
   it("converts to CSV without losing digits, text or times", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(TIME, CELL, CELL), { minLength: 2, maxLength: 8 }), async (rows) => {
+      fc.property(fc.array(fc.tuple(TIME, CELL, CELL), { minLength: 2, maxLength: 8 }), async (rows) => {
         fc.pre(rows.some(([time]) => time.getTime() % 86_400_000 !== 0));
         const csv = await textIn(workbook({ Log: [["time", "a", "b"], ...rows] }));
         expect(recordsOf(csv)).toEqual([

@@ -1,9 +1,10 @@
 import { renameSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { InputFiles } from "../../../../src/platform/node/sweep-inputs.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { csv, edgeImpulse, filesOf, noise, openSet, readSet, TRIALS, wav, writeFolder, zip } from "./examples.ts";
 
 const FILES = filesOf(TRIALS, ".csv", csv);
@@ -31,15 +32,17 @@ describe("a set of recordings", () => {
       });
     });
 
-  it("keeps every sample in any mix of formats", () => {
-    fc.assert(
+  it("keeps every sample in any mix of formats", async () => {
+    await fc.assert(
       keepsSamples((values) => values),
       { seed: 1, numRuns: 30 },
     );
     expect(
-      fc.check(
-        keepsSamples((values) => values.with(7, 99)),
-        { seed: 1, endOnFailure: true },
+      (
+        await checkProperty(
+          keepsSamples((values) => values.with(7, 99)),
+          { seed: 1, endOnFailure: true },
+        )
       ).failed,
     ).toBe(true);
   });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { WAYPOINTS_MAX } from "../../../../models/mobility/listed-track.ts";
@@ -179,10 +179,10 @@ true,2026-01-01 00:00:20.000,8,47.001,a`);
 
   it("has a size limit", () => expect(() => read("\n".repeat(WAYPOINTS_MAX + 1))).toThrow(`${WAYPOINTS_MAX}`));
 
-  it("gives the same track in all three formats", () => {
+  it("gives the same track in all three formats", async () => {
     const metres = fc.integer({ min: -100, max: 100 });
     const legs = fc.array(fc.tuple(fc.integer({ min: 1, max: 20 }), metres, metres));
-    fc.assert(
+    await fc.assert(
       fc.property(legs, fc.nat(100), (all, atS) => {
         const points = [[0, 0, 0]];
         let ns2 = START;
@@ -200,9 +200,9 @@ true,2026-01-01 00:00:20.000,8,47.001,a`);
     );
   });
 
-  it("gives finite positions or a setting error if damaged", () => {
+  it("gives finite positions or a setting error if damaged", async () => {
     const garbage = fc.oneof(fc.string(), fc.constantFrom("e308", "e-320", "-", "\n", '"', "NaN", "\0"));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...SAMPLES), fc.nat(), fc.nat(3), garbage, ([text], place, cut, insert) => {
         const from = place % text.length;
         try {

@@ -3,7 +3,7 @@
  * The RTO is 200 ms. `switchedSpec(machines, link)` is gigabit Ethernet by default, and `runActions` sends messages over it for an hour.
  * In its log, `act` is a message's index among the actions.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import type { FrameLossFault } from "../../../../sim/faults/fault.ts";
@@ -77,8 +77,8 @@ describe("a switched LAN", () => {
     expect(arrived).toEqual([{ atUs: Math.ceil(us), act: 0, to: 1, bytes }]);
   });
 
-  it("delivers reliably and in order under any loss", () => {
-    fc.assert(
+  it("delivers reliably and in order under any loss", async () => {
+    await fc.assert(
       fc.property(link, messages, losses, (choice, sent, faults) => {
         expect(tcpViolations(runActions(switchedSpec(MACHINES, choice), sent, faults), sent)).toEqual([]);
       }),
@@ -94,8 +94,8 @@ describe("a switched LAN", () => {
     expect(tcpViolations(jittery, sent)).toEqual(["out of order"]);
   });
 
-  it("reports one outcome per transmission and one send completion per message", () => {
-    fc.assert(
+  it("reports one outcome per transmission and one send completion per message", async () => {
+    await fc.assert(
       fc.property(link, messages, losses, (choice, sent, faults) => {
         const log = runActions(switchedSpec(MACHINES, choice), sent, faults);
         expect(log.outcomes).toHaveLength(log.onAir.length);

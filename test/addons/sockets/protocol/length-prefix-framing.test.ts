@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EventError } from "../../../../sim/protocol/framework/event-error.ts";
 import { StreamParser, withLengthPrefix } from "../../../../src/addons/sockets/protocol/length-prefix-framing.ts";
@@ -7,8 +7,8 @@ import { assertProperty, reach } from "../../../support/properties.ts";
 
 const events = fc.array(fc.uint8Array({ maxLength: 30 }), { maxLength: 6 });
 
-test("events are recovered however the byte stream is split", () => {
-  fc.assert(
+test("events are recovered however the byte stream is split", async () => {
+  await fc.assert(
     fc.property(events, fc.array(fc.nat(9)), (sent, cuts) => {
       const bytes = Uint8Array.from(sent.flatMap((event) => [...withLengthPrefix(event)]));
       const parser = new StreamParser();
@@ -24,9 +24,9 @@ test("events are recovered however the byte stream is split", () => {
   );
 });
 
-test("a damaged stream gives events that fit into it, or an EventError", () => {
+test("a damaged stream gives events that fit into it, or an EventError", async () => {
   const streams = events.map((sent) => Uint8Array.from(sent.flatMap((event) => [...withLengthPrefix(event)])));
-  assertProperty(
+  await assertProperty(
     ["events are read", "the stream is refused"],
     fc.property(damaged(streams), (bytes) => {
       let received: readonly Uint8Array[] = [];

@@ -1,5 +1,5 @@
 /** `resonate(a, b, α, steps)` moves two vectors towards each other by a fraction α of their difference per step. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { resonate } from "../../../../src/addons/sockets/protocol/vector-convergence.ts";
 
@@ -24,8 +24,8 @@ describe("two vectors", () => {
     .integer({ min: 1, max: 20 })
     .chain((n) => fc.tuple(...[0, 1].map(() => fc.array(component, { minLength: n, maxLength: n }))));
 
-  it("are |1 − 2α|ᵏ of their initial distance apart after k steps, and their sum is constant", () => {
-    fc.assert(
+  it("are |1 − 2α|ᵏ of their initial distance apart after k steps, and their sum is constant", async () => {
+    await fc.assert(
       fc.property(pair, fc.double({ min: 0, max: 1, noNaN: true }), ([first, second], alpha) => {
         const { a, b, distances } = resonate(first, second, alpha, 12);
         const scale = distanceBetween(first, second) + 1;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatEndpoint, isLoopback, parseEndpoint } from "../../../../src/addons/sockets/transport/endpoint.ts";
 
@@ -9,8 +9,8 @@ const endpoints = fc.record({
 });
 
 describe("an endpoint", () => {
-  it("survives a round trip through text", () => {
-    fc.assert(
+  it("survives a round trip through text", async () => {
+    await fc.assert(
       fc.property(endpoints, (written) => {
         const endpoint = parseEndpoint(formatEndpoint(written))!;
         expect(endpoint).toMatchObject({ transport: written.transport, port: written.port });
@@ -20,8 +20,8 @@ describe("an endpoint", () => {
     expect(parseEndpoint("tcp://[0:0:0:0:0:0:0:1]:9")).toEqual({ transport: "tcp", ip: "::1", port: 9 });
   });
 
-  it("is parsed from arbitrary text without an exception", () => {
-    fc.assert(
+  it("is parsed from arbitrary text without an exception", async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const endpoint = parseEndpoint(text);
         expect(endpoint === undefined || formatEndpoint(endpoint).length > 0).toBe(true);

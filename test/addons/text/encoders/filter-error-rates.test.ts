@@ -2,7 +2,7 @@
  * A semantic filter sends a text only if its distance from the previous one exceeds a threshold. It is rated on pairs of texts with
  * similarity scores: up to 2 is a change of meaning, which should be sent, and from 4 a repeat, which should not.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   correlation,
@@ -27,7 +27,7 @@ describe("a semantic filter", () => {
     expect(at(1)).toMatchObject({ changesMissed: 1, repeatsSent: 0 });
   });
 
-  it("uses the largest threshold that meets the target miss rate", () => {
+  it("uses the largest threshold that meets the target miss rate", async () => {
     expect(findTargetOperatingPoint(0.25, classes)).toMatchObject({
       threshold: 0.299,
       changesMissed: 0.25,
@@ -39,7 +39,7 @@ describe("a semantic filter", () => {
       repeatsSent: 0.75,
     });
     const share = fc.double({ min: 0, max: 1, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(share, fc.array(share, { minLength: 1 }), (mayMiss, different) => {
         const sample = { different: different.toSorted((a, b) => a - b), same: [0.5] };
         const { threshold, changesMissed } = findTargetOperatingPoint(mayMiss, sample);

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
 import { EncoderError } from "../../../../models/encoder/encoder-model.ts";
 import { roundRow } from "../../../../models/encoder/sentence/ternary-weights.ts";
@@ -20,9 +20,9 @@ it("zeroes the weights up to 0.75 of the mean magnitude, and scales by the mean 
   expect(roundRow([0, 0])).toEqual({ trits: Int8Array.of(0, 0), scale: 0 });
 });
 
-it("keeps a row that is already ternary", () => {
+it("keeps a row that is already ternary", async () => {
   const rows = fc.float32Array({ noNaN: true, noDefaultInfinity: true }).map(rounded);
-  fc.assert(fc.property(rows, (row) => void expect(rounded(row)).toEqual(row)));
+  await fc.assert(fc.property(rows, (row) => void expect(rounded(row)).toEqual(row)));
 });
 
 it.each([Number.NaN, Number.POSITIVE_INFINITY])("does not hide a weight of %d", (weight) => {

@@ -3,8 +3,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { defaultCacheFolder } from "../../../../src/addons/text/neural/user-cache.ts";
 import { VectorCache } from "../../../../src/addons/text/neural/vector-cache.ts";
-import { defaultCacheFolder } from "../../../../src/bundle/user-cache.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "vectors-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Matrix, solve } from "ml-matrix";
 import { afterAll, describe, expect, it } from "vitest";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
@@ -10,9 +10,9 @@ import { readTrainingTexts } from "../../../../src/features/train/distil/trainin
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { EARLIER_TEXTS } from "../../../support/earlier-texts.ts";
 
-it("the ridge regression solves the normal equations", () => {
+it("the ridge regression solves the normal equations", async () => {
   const row = (length: number) => fc.array(fc.integer({ min: -2, max: 2 }), { minLength: length, maxLength: length });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(row(5), row(3)), { minLength: 1 }), (examples) => {
       const [x, y] = [0, 1].map((part) => new Matrix(examples.map((one) => one[part])));
       const expected = solve(

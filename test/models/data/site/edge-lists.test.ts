@@ -1,5 +1,5 @@
 /** Edge lists as graph tools and public collections write them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { GraphFormatError } from "../../../../models/data/site/graph-formats.ts";
 import { neighbourMesh } from "../../../../models/data/site/neighbour-table.ts";
@@ -23,7 +23,7 @@ function read(text) {
 }
 const warnings = (text) => neighbourMesh(text, "links").linkNotes.filter(({ level }) => level === "warning");
 
-it("reads any graph back from any accepted form", () => {
+it("reads any graph back from any accepted form", async () => {
   const forms = fc.record({
     parents: fc.array(fc.nat(), { minLength: 5, maxLength: 20 }),
     // These give loops, repeated links and cycles.
@@ -40,7 +40,7 @@ it("reads any graph back from any accepted form", () => {
     remark: fc.constantFrom("", " # a link", " % a link"),
     end: fc.constantFrom("\n", "\r\n", "\r"),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(
       forms,
       ({ parents, more, isBothWays, prefix, gap, heading, isUpperCase, third, comment, remark, end }) => {

@@ -1,5 +1,5 @@
 /** Mesh tables parse identically in the CSV dialects of different spreadsheets and tools. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { neighbourMesh } from "../../../../models/data/site/neighbour-table.ts";
 import { parsePositions } from "../../../../models/data/site/position-table.ts";
@@ -33,14 +33,14 @@ function written(rows, { separator, hasDecimalCommas, end, above, change }) {
   return (above === "\uFEFF" ? above : above === "" ? "" : above + end) + lines.join(end);
 }
 
-it("a neighbour table round-trips in every CSV dialect", () => {
+it("a neighbour table round-trips in every CSV dialect", async () => {
   const headings = fc.constantFrom(
     ["node", "neighbour", "snr"],
     ["Node ID", "Neighbor ID", "SNR (dB)"],
     ["rx", "tx", "mean_snr"],
   );
   const ratio = fc.integer({ min: -200, max: 100 }).map((tenths) => tenths / 8);
-  fc.assert(
+  await fc.assert(
     fc.property(
       names,
       headings,
@@ -55,14 +55,14 @@ it("a neighbour table round-trips in every CSV dialect", () => {
   );
 });
 
-it("a list of positions round-trips in every CSV dialect", () => {
+it("a list of positions round-trips in every CSV dialect", async () => {
   const degrees = fc.integer({ min: 0, max: 900 }).map((steps) => 48 + steps / 8192);
   const headings = fc.constantFrom(
     ["name", "latitude", "longitude"],
     ["Long name", "Lat", "Lng"],
     ["Node ID", "Latitude (deg)", "Longitude"],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       names,
       headings,

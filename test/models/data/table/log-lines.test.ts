@@ -1,9 +1,10 @@
 // Syslog and application log lines, split into [timestamp, host, severity, message]. Dates without a year start in 2024.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { logLineReader, parseLogLine } from "../../../../models/data/table/log-lines.ts";
 import { detectLines } from "../../../../src/addons/importers/log/detect-lines.ts";
+import { checkProperty } from "../../../support/properties.ts";
 
 const cellsOf = (line: string) => logLineReader([line])(line);
 
@@ -95,9 +96,11 @@ describe("log lines", () => {
 
     it("in any layout", () => fc.assert(keepsWords(cellsOf), { seed: 1, numRuns: 5000 }));
 
-    it("unlike a reader that drops the logger's name", () => {
+    it("unlike a reader that drops the logger's name", async () => {
       const broken = (line: string) => cellsOf(line.replace(/ - \w+ - ERROR/, " - ERROR"));
-      expect(fc.check(keepsWords(broken), { seed: 1, numRuns: 5000, endOnFailure: true }).failed).toBe(true);
+      expect((await checkProperty(keepsWords(broken), { seed: 1, numRuns: 5000, endOnFailure: true })).failed).toBe(
+        true,
+      );
     });
   });
 
@@ -115,8 +118,8 @@ describe("log lines", () => {
     expect(isLog((i) => `${time(i)} INFO mqtt {"t": ${i}}`)).toBe(false);
   });
 
-  it("keep arbitrary message text intact", () => {
-    fc.assert(
+  it("keep arbitrary message text intact", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         const line = text.replace(/[\r\n\0]/g, "");
         expect(cellsOf(line).at(-1)).toBe(line);

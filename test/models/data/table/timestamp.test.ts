@@ -1,6 +1,6 @@
 // Timestamps are parsed to µs since 1970, and numbers to doubles. Both give NaN for invalid text.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { daysFromCivil } from "../../../../models/data/table/calendar.ts";
 import { parseDecimal } from "../../../../models/data/table/number.ts";
@@ -12,13 +12,13 @@ const SECOND = 1_000_000;
 const read = anyTimeReader(NO_DECIMAL_COMMA);
 
 describe("a timestamp", () => {
-  it("in ISO 8601 agrees with Date", () => {
+  it("in ISO 8601 agrees with Date", async () => {
     const dates = fc.date({
       min: new Date("1685-01-01T00:00:00Z"),
       max: new Date("2250-01-01T00:00:00Z"),
       noInvalidDate: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(dates, (date) => {
         const iso = date.toISOString();
         expect(read(iso)).toBe(date.getTime() * 1000);
@@ -138,8 +138,8 @@ describe("a number", () => {
     ["7.", 7],
   ])("%s is read", (text, value) => expect(parseDecimal(text, NO_DECIMAL_COMMA)).toBe(value));
 
-  it("round-trips through String", () => {
-    fc.assert(
+  it("round-trips through String", async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
         expect(parseDecimal(String(value), NO_DECIMAL_COMMA)).toBe(value + 0);
         expect(parseDecimal(String(value).replace(".", ","), DECIMAL_COMMA)).toBe(value + 0);

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import {
   formatDistilledModel,
@@ -29,7 +29,7 @@ const anyText = fc.string({
   maxLength: 20,
 });
 
-it("the tokeniser of version 1 gives the pieces that the teacher's gives", () => {
+it("the tokeniser of version 1 gives the pieces that the teacher's gives", async () => {
   writeTinyModel(join(temporary.folder, "model"));
   const read = jsonReader(join(temporary.folder, "model"));
   const tokenise = createTokeniser(read, readModelSettings(read));
@@ -38,7 +38,7 @@ it("the tokeniser of version 1 gives the pieces that the teacher's gives", () =>
     Object.keys(vocab).sort((a, b) => vocab[a] - vocab[b]),
     true,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(anyText, (text) => void expect(pieces.split(text)).toEqual(tokenise(text).slice(1, -1))),
     { numRuns: 1000 },
   );
@@ -60,8 +60,8 @@ describe("a table", () => {
     expect(wide.workOf("").operations).toBeGreaterThan(6000);
   });
 
-  it("gives two texts together the sum of their vectors", () => {
-    fc.assert(
+  it("gives two texts together the sum of their vectors", async () => {
+    await fc.assert(
       fc.property(anyText, anyText, (a, b) => {
         const second = table.vectorOf(b);
         expect(table.vectorOf(`${a} ${b}`)).toEqual(table.vectorOf(a).map((value, i) => value + second[i]));
@@ -98,8 +98,8 @@ describe("a model file", () => {
       expect(() => parseDistilledModel(DISTILLED_MODEL.replace(from, to))).toThrow(ModelFileError);
   });
 
-  it("that is damaged is refused, or else encodes any text", () => {
-    fc.assert(
+  it("that is damaged is refused, or else encodes any text", async () => {
+    await fc.assert(
       fc.property(
         fc.nat(DISTILLED_MODEL.length),
         fc.nat(8),

@@ -1,8 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { TextTable } from "../../../../models/base/text-table.ts";
 import { columnDiagnostics } from "../../../../models/encoder/table/component-columns.ts";
 import { readTextVectors } from "../../../../models/encoder/table/text-vectors.ts";
+import { checkProperty } from "../../../support/properties.ts";
 
 type Column = readonly [heading: string, cell: (row: number) => string | number];
 
@@ -91,11 +92,13 @@ describe("an added column of row numbers", () => {
 
   it("changes no vector, or gets a warning that names it", () => fc.assert(law(read), { numRuns: 500 }));
 
-  it("breaks that law if every column is taken unchecked", () => {
+  it("breaks that law if every column is taken unchecked", async () => {
     expect(
-      fc.check(
-        law((columns) => read(columns, [])),
-        { endOnFailure: true },
+      (
+        await checkProperty(
+          law((columns) => read(columns, [])),
+          { endOnFailure: true },
+        )
       ).failed,
     ).toBe(true);
   });

@@ -1,5 +1,5 @@
 // The sensor has six recordings, a to f, of 90 windows of 2 s each. Recordings a and d are held out.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { selectProcessor, workDurationUs } from "../../../../models/accelerator/processor.ts";
 import { TextTable } from "../../../../models/base/text-table.ts";
@@ -20,8 +20,8 @@ const read = (text, windows = signal) => open(text, {}, windows).vectors.map((ve
 const at = (path) => expect.objectContaining({ path });
 
 describe("a table of windows", () => {
-  it("gives each window its row in any order, and is refused without any one", () => {
-    fc.assert(
+  it("gives each window its row in any order, and is refused without any one", async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(ROWS, { minLength: ROWS.length }), (rows) => {
         expect(read(csv(rows))).toEqual(VECTORS);
         expect(() => read(csv(rows.slice(1)))).toThrow(at("file"));
@@ -130,9 +130,9 @@ describe("a table of texts", () => {
 });
 
 describe("a measured cost", () => {
-  it("takes its time and energy, while the rest of the call draws the processor's current", () => {
+  it("takes its time and energy, while the rest of the call draws the processor's current", async () => {
     const accelerator = { wakeUs: 500, operationsPerS: 1e6, bytesPerS: 1e9, activeA: 0.01, sleepA: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1e6 }), fc.integer({ min: 1, max: 1e4 }), (timeUs, energyUj) => {
         const work = { ...tableWork({ time: timeUs, energy: energyUj / 1e6 }), operations: 100 };
         const processor = selectProcessor(work, { board: { supplyV: 2 }, accelerator });

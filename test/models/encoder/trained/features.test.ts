@@ -1,10 +1,11 @@
 // Band energies and the envelope spectrum of one window, whose samples are bytes.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import { resolveFeatures } from "../../../../models/encoder/trained/feature-settings.ts";
 import { featureSet } from "../../../../models/encoder/trained/features.ts";
 import { createSpectrum, fftSize } from "../../../../models/encoder/trained/spectrum.ts";
+import { checkProperty } from "../../../support/properties.ts";
 
 const formatOf = (length, rateHz = 1000, channels = ["x"]) => ({ length, rateHz, channels });
 const setOf = (settings, format) => featureSet(format, resolveFeatures(settings, format));
@@ -39,10 +40,10 @@ describe("a spectrum", () => {
       }
     });
 
-  it("of any length equals the Fourier transform, unlike one that is cut to a power of two", () => {
-    fc.assert(matchesDefinition(createSpectrum));
+  it("of any length equals the Fourier transform, unlike one that is cut to a power of two", async () => {
+    await fc.assert(matchesDefinition(createSpectrum));
     const truncating = (length) => createSpectrum(Math.min(length, fftSize(length)));
-    expect(fc.check(matchesDefinition(truncating), { endOnFailure: true }).failed).toBe(true);
+    expect((await checkProperty(matchesDefinition(truncating), { endOnFailure: true })).failed).toBe(true);
   });
 
   it("costs an FFT, and hardly more just above a power of two", () => {
@@ -53,7 +54,7 @@ describe("a spectrum", () => {
 });
 
 describe("band energies", () => {
-  it("hold the power of any tone within 1.5 dB, at any length", () => {
+  it("hold the power of any tone within 1.5 dB, at any length", async () => {
     const property = fc.property(
       fc.integer({ min: 32, max: 3000 }),
       fc.integer({ min: 60, max: 440 }),
@@ -63,16 +64,16 @@ describe("band energies", () => {
         expect(Math.abs(10 * Math.log10(power / 5000))).toBeLessThan(1.5);
       },
     );
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  it("cover each bin once", () => {
+  it("cover each bin once", async () => {
     const property = fc.property(fc.integer({ min: 1, max: 128 }), (count) => {
       const { bands } = resolveFeatures({ bands: count }, formatOf(256));
       expect(bands.every(([first, last]) => first <= last)).toBe(true);
       expect([...bands.map(([first]) => first - 1), 128]).toEqual([0, ...bands.map(([, last]) => last)]);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   it("of audio follow each channel through the window", () => {

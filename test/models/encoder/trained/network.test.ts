@@ -1,7 +1,7 @@
 // The small neural networks of trained encoders. A window is a block of consecutive samples; the last argument of `resolveArchitecture`
 // is the number of outputs.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WorkCounter } from "../../../../models/encoder/kernels/counted-kernels.ts";
 import { multiplyTernary, TernaryMatrix } from "../../../../models/encoder/kernels/ternary-matrix.ts";
@@ -53,14 +53,14 @@ const shapes = fc
   );
 
 describe("a network", () => {
-  it("outputs a single vector for any window length", () => {
-    fc.assert(
+  it("outputs a single vector for any window length", async () => {
+    await fc.assert(
       fc.property(shapes, (shape) => void expect(layerExtents(shape).at(-1)).toEqual({ length: 1, channels: 3 })),
     );
   });
 
-  it.each(["ternary", "int8"])("with %s weights computes exactly what integer arithmetic does", (format) => {
-    fc.assert(
+  it.each(["ternary", "int8"])("with %s weights computes exactly what integer arithmetic does", async (format) => {
+    await fc.assert(
       fc.property(shapes, fc.int8Array({ minLength: 450, maxLength: 450 }), fc.nat(99), (shape, bytes, seed) => {
         const network = randomNetwork(shape, format, seed);
         const input = bytes.subarray(0, shape.input.length * shape.input.channels);

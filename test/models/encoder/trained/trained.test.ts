@@ -2,7 +2,7 @@
 // states, and a model with random weights. Recordings a and d are held out from training. A model offers each window as samples
 // (`channels`), features, a vector (`encoder`) or state probabilities (`classifier`); each takes an exponential smoothing factor.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
@@ -134,9 +134,9 @@ describe("a trained encoder", () => {
     expect(fast + still).toBeCloseTo(1, 5);
   });
 
-  it("decodes any components to a valid state", () => {
+  it("decodes any components to a valid state", async () => {
     const { windowModel: model, decode } = encoderFor();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.int8Array({ maxLength: 80 }), fc.int8Array({ minLength: 8, maxLength: 8 }), (any, vector) => {
         for (const state of [
           model.channels(UNSMOOTHED).classify(any),
@@ -232,7 +232,7 @@ describe("a model file", () => {
     expect(refusalOf(madeUpSensor(), garbage)?.path).toBe("model"),
   );
 
-  it("with any value replaced is refused, or gives finite results", () => {
+  it("with any value replaced is refused, or gives finite results", async () => {
     const pathsOf = (value) =>
       typeof value === "object" && value !== null
         ? Object.entries(value).flatMap(([name, inner]) => [[name], ...pathsOf(inner).map((path) => [name, ...path])])
@@ -250,6 +250,6 @@ describe("a model file", () => {
       if (refusalOf(sensor, damaged) === undefined)
         expect(outputsOf(buildEncoder(sensor, damaged), 3, 0.5).every(Number.isFinite)).toBe(true);
     });
-    fc.assert(property, { numRuns: 1500 });
+    await fc.assert(property, { numRuns: 1500 });
   });
 });

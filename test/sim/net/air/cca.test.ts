@@ -3,7 +3,7 @@
  * `beginCca(node, µs)` opens the CCA window after that delay, and `endCca` returns whether the channel was busy.
  * An isolated node makes the channel keep its power sums incrementally, instead of computing them on demand.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromDecibel } from "../../../../models/base/maths.ts";
 import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -106,9 +106,9 @@ test.each([
   ["all nodes are in range", field({ kind: "none" })],
   ["one node is isolated", withIsolatedNode(field({ kind: "none" }))],
   ["weak links are culled", field({ kind: "cut-off", belowNoiseDb: 10, activity: 0.01 })],
-])("CCA is busy exactly if the peak total power in its window reaches the threshold, when %s", (_, rows) => {
+])("CCA is busy exactly if the peak total power in its window reaches the threshold, when %s", async (_, rows) => {
   const seen = new Set<boolean>();
-  fc.assert(
+  await fc.assert(
     fc.property(spans, fc.integer({ min: 0, max: 25 }), fc.constantFrom("physical", "ns3"), (all, ccaDb, rule) => {
       const found = ccaResults(rows, ccaDb, all, rule);
       expect(found).toEqual(referenceCcaResults(rows, ccaDb, all));

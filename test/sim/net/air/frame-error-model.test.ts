@@ -2,7 +2,7 @@
  * A frame is received (`isClear`) if a uniform draw is below its success probability, which is given as a logarithm.
  * `rows` is the matrix of received powers. A transmitter's links from `start` to `split` are those whose receivers can lock on.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { deriveKeyFrom, uniform } from "../../../../models/base/random.ts";
 import { allocateEndedReceptions } from "../../../../sim/net/air/channel-types.ts";
@@ -59,10 +59,10 @@ describe("the frame error model", () => {
   test.each([
     ["few", createModel(sparseRows)],
     ["many", createModel(denseRows)],
-  ])("uses the documented random draw for (transmitter, receiver, start time), with %s links", (_, field) => {
+  ])("uses the documented random draw for (transmitter, receiver, start time), with %s links", async (_, field) => {
     const { rows, keys } = field;
     const anyLogProbabilities = fc.array(anyLogProbability, { minLength: 1, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(rows.nodes - 1), fc.nat(2 ** 40), anyLogProbabilities, (from, startUs, logProbabilities) => {
         const receptions = decideReceptions(field, { from, startUs, logProbabilities });
         for (const { node, logSuccess, isClear, arrivesAlone, logSuccessAlone } of receptions) {
@@ -74,9 +74,9 @@ describe("the frame error model", () => {
     );
   });
 
-  test("a frame that is received with interference is also received with less", () => {
+  test("a frame that is received with interference is also received with less", async () => {
     const field = createModel(sparseRows);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.nat(NODES - 1),
         fc.nat(1e9),

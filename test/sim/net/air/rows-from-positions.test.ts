@@ -2,7 +2,7 @@
  * Compares the sparse matrix of received powers (`rows`), built from node positions, with a direct computation for every pair.
  * Powers are integers, in which the noise is `NOISE_UNITS`. Culling omits links far below the noise, and adds their mean power to it.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
 import { logDistance, type PathLoss } from "../../../../models/channel/path-loss.ts";
@@ -87,14 +87,14 @@ function fieldOf({ positions, noiseStepDb, asymmetry, culling }: FieldOptions): 
   };
 }
 
-test("each direction of a link has its own received power, with symmetric or asymmetric path loss", () => {
+test("each direction of a link has its own received power, with symmetric or asymmetric path loss", async () => {
   const options = fc.record({
     positions: anyPositions,
     noiseStepDb: fc.constantFrom(0, 4),
     asymmetry: fc.constantFrom(0, 3),
     culling: cullings,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(options, fc.constantFrom(TRANSMIT_DBM, -20, 20), (drawn, ownDbm) => {
       const field = { ...fieldOf(drawn), ownPowersDbm: new Map([[1, ownDbm]]) };
       const rows = buildRowsFromPositions(field);

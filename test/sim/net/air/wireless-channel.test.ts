@@ -3,7 +3,7 @@
  * noise is `NOISE_UNITS`. Each transmitter has a row of links (edges): up to `split` those whose receivers can lock on to its frames.
  * An added isolated node makes the channel keep its power sums incrementally, instead of computing them on demand.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
 import { type EndedReceptions, NOT_REPORTED, RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -19,6 +19,7 @@ import {
 import { WirelessChannel } from "../../../../sim/net/air/wireless-channel.ts";
 import { FRAME_OUTCOMES } from "../../../../sim/net/frame-outcome.ts";
 import { layer } from "../../../../sim/radio/ieee802154/phy.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { radioKeys } from "../../radio/ieee802154/ns3-grid.ts";
 import { airOver, field, NODES, sourcesOf, withIsolatedNode } from "./air-field.ts";
 
@@ -171,29 +172,29 @@ describe("interference", () => {
   test.each([
     ["all nodes are in range", field({ kind: "none" })],
     ["one node is isolated", withIsolatedNode(field({ kind: "none" }))],
-  ])("returns to exactly zero after all transmissions end, in any order, when %s", (_, rows) => {
-    fc.assert(
+  ])("returns to exactly zero after all transmissions end, in any order, when %s", async (_, rows) => {
+    await fc.assert(
       fc.property(orders, ([begins, ends]) => isGoneAfter(rows, begins, ends)),
       { numRuns: 50 },
     );
   });
 
-  test("does not return to zero if fractional powers are summed incrementally (negative control)", () => {
+  test("does not return to zero if fractional powers are summed incrementally (negative control)", async () => {
     const rows = withIsolatedNode(field({ kind: "none" }));
     const power = Float64Array.from(rows.power, (units) => units / 3) as unknown as Float32Array;
     const fractional = { ...rows, power };
-    const check = fc.check(
+    const check = await checkProperty(
       fc.property(orders, ([begins, ends]) => isGoneAfter(fractional, begins, ends)),
       { numRuns: 50 },
     );
     expect(check.failed).toBe(true);
   });
 
-  test("gives the same outcomes whether sums are incremental or computed on demand", () => {
+  test("gives the same outcomes whether sums are incremental or computed on demand", async () => {
     const onDemand = field({ kind: "none" });
     const incremental = withIsolatedNode(onDemand);
     const starts = fc.array(fc.integer({ min: 0, max: 20_000 }), { minLength: NODES, maxLength: NODES });
-    fc.assert(
+    await fc.assert(
       fc.property(starts, fc.constantFrom("physical", "ns3"), (startsUs, rule) => {
         const log = outcomeLog(onDemand, rule, startsUs);
         expect(log).toEqual(outcomeLog(incremental, rule, startsUs));
@@ -206,12 +207,12 @@ describe("interference", () => {
 });
 
 describe("a copy in a strobe train", () => {
-  test("has the same outcome at each locked receiver as a broadcast frame with the same start", () => {
+  test("has the same outcome at each locked receiver as a broadcast frame with the same start", async () => {
     const onDemand = field({ kind: "none" });
     const rows = fc.constantFrom(onDemand, withIsolatedNode(onDemand));
     const starts = fc.array(fc.integer({ min: 0, max: 20_000 }), { minLength: NODES, maxLength: NODES });
     const withoutMisses = (log: readonly string[]) => log.filter((line) => !line.includes("missed"));
-    fc.assert(
+    await fc.assert(
       fc.property(rows, starts, fc.constantFrom("physical", "ns3"), (over, startsUs, rule) => {
         const caught = withoutMisses(outcomeLog(over, rule, startsUs, { asTrains: true }));
         expect(caught).toEqual(withoutMisses(outcomeLog(over, rule, startsUs)));

@@ -1,11 +1,12 @@
 /** RPL under objective functions of users, however perverse. Node 0 of a graph is its gateway. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { MRHOF, type Objective } from "../../../../sim/net/rpl/objective.ts";
 import { CandidateView, ETX_UNIT, INFINITE_RANK, ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
 import { Rpl } from "../../../../sim/net/rpl/rpl.ts";
 import { RPL_DEFAULTS } from "../../../../sim/net/rpl/settings.ts";
 import { World } from "../../../../sim/world.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
@@ -54,13 +55,15 @@ describe("an adversarial objective", () => {
     return true;
   };
 
-  it("creates no loop, unless it may choose a descendant", () => {
-    fc.assert(forAllWorlds(hasNoLoop), { numRuns: 60 });
+  it("creates no loop, unless it may choose a descendant", async () => {
+    await fc.assert(forAllWorlds(hasNoLoop), { numRuns: 60 });
     const { findBest } = ParentCandidates.prototype;
     vi.spyOn(ParentCandidates.prototype, "findBest").mockImplementation(function (parent, nowUs) {
       return findBest.call(this, parent, nowUs, () => false);
     });
-    expect(String(fc.check(forAllWorlds(hasNoLoop), { endOnFailure: true }).errorInstance)).toContain("a loop");
+    expect(String((await checkProperty(forAllWorlds(hasNoLoop), { endOnFailure: true })).errorInstance)).toContain(
+      "a loop",
+    );
   });
 
   const exceedsParentsRank = fc.property(objectives, fc.array(fc.integer({ min: 128, max: 2000 })), (create, ranks) => {
@@ -72,12 +75,12 @@ describe("an adversarial objective", () => {
     return Number.isInteger(rank) && rank >= ranks[parent] + ETX_UNIT && rank < INFINITE_RANK;
   });
 
-  it("gives a node a rank above its parent's, unless small costs are taken as they are", () => {
-    fc.assert(exceedsParentsRank);
+  it("gives a node a rank above its parent's, unless small costs are taken as they are", async () => {
+    await fc.assert(exceedsParentsRank);
     vi.spyOn(CandidateView.prototype, "rankIncrease").mockImplementation(function (objective) {
       return ETX_UNIT * objective.cost(this);
     });
-    expect(fc.check(exceedsParentsRank, { endOnFailure: true }).failed).toBe(true);
+    expect((await checkProperty(exceedsParentsRank, { endOnFailure: true })).failed).toBe(true);
   });
 });
 

@@ -2,13 +2,14 @@
  * RPL against static routes (`routing: "known"`), over abstract links that are lossless by default.
  * Graphs are neighbour lists, and times are in minutes.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Routes } from "../../../../sim/net/routes.ts";
 import { OF0 } from "../../../../sim/net/rpl/objective.ts";
 import { ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
 import { RPL_DEFAULTS } from "../../../../sim/net/rpl/settings.ts";
 import { World } from "../../../../sim/world.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
 
@@ -155,9 +156,9 @@ describe("with random outages", () => {
     ["suppression", { isColdStart: true, trickle: { ...RPL_DEFAULTS.trickle, redundancy: 1 } }, MAX_REPAIR_MIN + 6],
   ])(
     "exactly the connected nodes deliver soon after the last fault, and routes never loop: %s",
-    (_, settings, repairMin) => {
+    async (_, settings, repairMin) => {
       const rpl = { ...RPL_DEFAULTS, ...settings };
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.integer({ min: 3, max: 8 }),
           chords,
@@ -209,9 +210,9 @@ describe("with random outages", () => {
       }
     });
 
-  it("stale ranks cause no loop, unless nodes may choose their descendants as parents", () => {
-    fc.assert(parentChoice((routes, other, node) => routes.leadsThrough(other, node)));
-    expect(String(fc.check(parentChoice(() => false)).errorInstance)).toContain("a loop");
+  it("stale ranks cause no loop, unless nodes may choose their descendants as parents", async () => {
+    await fc.assert(parentChoice((routes, other, node) => routes.leadsThrough(other, node)));
+    expect(String((await checkProperty(parentChoice(() => false))).errorInstance)).toContain("a loop");
   });
 });
 

@@ -1,5 +1,5 @@
 /** RPL's objective functions, cold start, Trickle settings and metrics. Node 0 of a graph is its gateway. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { OF0, objectiveCatalogue } from "../../../../sim/net/rpl/objective.ts";
 import { ETX_UNIT, ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
@@ -7,6 +7,7 @@ import { Rpl, rplMessageName } from "../../../../sim/net/rpl/rpl.ts";
 import { RPL_DEFAULTS } from "../../../../sim/net/rpl/settings.ts";
 import { Trickle } from "../../../../sim/net/rpl/trickle.ts";
 import { World } from "../../../../sim/world.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { runText } from "../../../support/scenarios.ts";
 import { toyProtocol } from "../../../support/toy-protocols.ts";
 import { PLAIN, worldOf } from "../../../support/worlds.ts";
@@ -46,21 +47,24 @@ describe("a DODAG that forms from a cold start over lossless links", () => {
   const ranksIncrease = ({ parents, ranks }) =>
     parents.every((parent, node) => node === 0 || ranks[node] >= ranks[parent] + ETX_UNIT);
 
-  it.each(["mrhof", "of0"])("has ranks that increase along every route with %s, unless links add none", (objective) => {
-    fc.assert(forAllGraphs(objective, ranksIncrease), { numRuns: 20 });
-    vi.spyOn(ParentCandidates.prototype, "costOf").mockImplementation(({ rank }) => rank);
-    expect(fc.check(forAllGraphs(objective, ranksIncrease), { endOnFailure: true }).failed).toBe(true);
-  });
+  it.each(["mrhof", "of0"])(
+    "has ranks that increase along every route with %s, unless links add none",
+    async (objective) => {
+      await fc.assert(forAllGraphs(objective, ranksIncrease), { numRuns: 20 });
+      vi.spyOn(ParentCandidates.prototype, "costOf").mockImplementation(({ rank }) => rank);
+      expect((await checkProperty(forAllGraphs(objective, ranksIncrease), { endOnFailure: true })).failed).toBe(true);
+    },
+  );
 
-  it("has OF0 ranks of 3 × MinHopRankIncrease per hop of a shortest path", () => {
+  it("has OF0 ranks of 3 × MinHopRankIncrease per hop of a shortest path", async () => {
     const areShortest = ({ graph, ranks }) => {
       const hops = new Map([[0, 0]]);
       for (const [node, count] of hops)
         for (const next of graph.neighbours[node]) if (!hops.has(next)) hops.set(next, count + 1);
       return [...hops].every(([node, count]) => ranks[node] === ETX_UNIT * (1 + 3 * count));
     };
-    fc.assert(forAllGraphs("of0", areShortest), { numRuns: 20 });
-    expect(fc.check(forAllGraphs("mrhof", areShortest), { endOnFailure: true }).failed).toBe(true);
+    await fc.assert(forAllGraphs("of0", areShortest), { numRuns: 20 });
+    expect((await checkProperty(forAllGraphs("mrhof", areShortest), { endOnFailure: true })).failed).toBe(true);
   });
 });
 

@@ -2,7 +2,7 @@
  * Link-layer security, TLS and DTLS, modelled as handshakes and extra bytes. `worldOf(PLAIN)` is a line of abstract links with the
  * gateway as node 0. `tallied` runs it; `compare(spec, node)` lists the messages that a node should get and those that it got.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import { DTLS, LINK_SECURITY_BYTES, TLS } from "../../../../models/security/security-overhead.ts";
@@ -40,7 +40,7 @@ describe("TLS over a byte stream", () => {
     let carried = 0;
     /** Moves bytes both ways, `chunkBytes` at a time, until nothing moves for three rounds. Returns the total carried so far. */
     const carry = (chunkBytes) => {
-      for (let idle = 0; idle < 3; ) {
+      for (let idle = 0; idle < 3;) {
         idle++;
         for (const [from, to] of [
           ["client", "server"],
@@ -60,8 +60,8 @@ describe("TLS over a byte stream", () => {
     return { ...ends, events, carry };
   }
 
-  it("delivers the written bytes for any segmentation, after a handshake of known length", () => {
-    fc.assert(
+  it("delivers the written bytes for any segmentation, after a handshake of known length", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ minLength: 1, maxLength: 50 }), { maxLength: 5 }),
         fc.integer({ min: 1, max: 400 }),
@@ -98,7 +98,7 @@ function lossy({ nodes, loss }, security) {
 }
 
 describe("security", () => {
-  it.each(["link", "tls"])("of kind %s preserves QoS 1: every reading is delivered once", (security) => {
+  it.each(["link", "tls"])("of kind %s preserves QoS 1: every reading is delivered once", async (security) => {
     const mqttSn = builtInCatalogues.protocols["mqtt-sn"].build(
       {
         qos: 1,
@@ -118,7 +118,7 @@ describe("security", () => {
       },
       { encoder: undefined, epochMs: 0, audience: "sink" },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         recipe,
         fc.constantFrom(mqttSn, mqtt({ qos: 1, keepAlive: 60 * SECOND_US, queueMessages: 100 })),

@@ -2,7 +2,7 @@
  * 6LoWPAN header compression (RFC 6282) and fragmentation (RFC 4944). The calls are `compress(packet, MAC source, MAC destination)`,
  * `fragment(packet, frame size, tag)` and `accept(sender, frame, time in µs)`.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ADDRESS_MAX, ALL_NODES } from "../../../../sim/net/sixlowpan/address-and-checksum.ts";
 import {
@@ -94,9 +94,9 @@ describe("header compression", () => {
     expect(head(compress(tcp, 6, 0), 5)).toEqual([0x7a, 0x67, 6, 0, 1]);
   });
 
-  it("round-trips whether or not the MAC addresses match those of the packet", () => {
+  it("round-trips whether or not the MAC addresses match those of the packet", async () => {
     const isEnd = fc.tuple(fc.boolean(), fc.boolean());
-    fc.assert(
+    await fc.assert(
       fc.property(packets, isEnd, (packet, [isFirst, isLast]) => {
         const from = isFirst ? packet.source : (packet.source + 1) % ADDRESS_MAX;
         const to = isLast ? packet.destination : (packet.destination + 1) % ADDRESS_MAX;
@@ -114,8 +114,8 @@ describe("header compression", () => {
     expect(() => decompress(bytes, 1, 3)).toThrow(expect.objectContaining({ fault: "bad-checksum" }));
   });
 
-  it("detects a flipped bit in a UDP packet", () => {
-    fc.assert(
+  it("detects a flipped bit in a UDP packet", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.integer({ min: 0, max: 7 }), (at, bit) => {
         const bytes = compress({ ...UDP, payload: counting(40) });
         bytes[at % bytes.length] ^= 1 << bit;
@@ -126,10 +126,10 @@ describe("header compression", () => {
     );
   });
 
-  it("throws only SixlowpanError for damaged bytes", () => {
+  it("throws only SixlowpanError for damaged bytes", async () => {
     // With a short payload, most damage is to the header.
     const compressed = packets.map((packet) => compress({ ...packet, payload: packet.payload.subarray(0, 8) }));
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the checksum is wrong", "the header is refused"],
       fc.property(damagedOrGarbage(compressed, 30), (bytes) => {
         try {
@@ -177,8 +177,8 @@ describe("fragmentation", () => {
     expect(fragmentsOf(MTU_BYTES - 48)).toHaveLength(12);
   });
 
-  it("respects any frame size, and the fragments reassemble", () => {
-    fc.assert(
+  it("respects any frame size, and the fragments reassemble", async () => {
+    await fc.assert(
       fc.property(packets, fc.integer({ min: 30, max: 300 }), (packet, maxBytes) => {
         const bytes = compress(packet);
         const frames = fragment(bytes, maxBytes, 3);
@@ -204,9 +204,9 @@ describe("reassembly", () => {
     });
   });
 
-  it("returns only packets that were sent, exactly when their last missing fragment arrives", () => {
+  it("returns only packets that were sent, exactly when their last missing fragment arrives", async () => {
     let completed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(traffic, ({ sent, frames, order }) => {
         const reassembler = new Reassembler({ packets: 2, timeoutUs: 1_000 });
         const missing = new Map<number, Set<number>>();
@@ -290,7 +290,7 @@ describe("reassembly", () => {
     expect([reassembler.accept(1, frames[1], 1_000), dropped]).toEqual([undefined, 2]);
   });
 
-  it("handles garbage and corrupted fragments in bounded memory", () => {
+  it("handles garbage and corrupted fragments in bounded memory", async () => {
     const firstFragments = packets.map((packet) => fragment(compress(packet), MAX_PAYLOAD_BYTES, 0)[0]);
     const frame = fc.oneof(
       damagedOrGarbage(firstFragments, 30),
@@ -302,7 +302,7 @@ describe("reassembly", () => {
         return chosen;
       }),
     );
-    assertProperty(
+    await assertProperty(
       ["a frame is refused", "all buffers are in use"],
       fc.property(fc.array(frame, { maxLength: 30 }), (frames) => {
         const reassembler = new Reassembler({ packets: 3, timeoutUs: 20 });

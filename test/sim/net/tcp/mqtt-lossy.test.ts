@@ -1,5 +1,5 @@
 /** An MQTT client and its broker, each on a TCP stack, joined by a `Channel` that loses, delays and duplicates datagrams. `S` is 1 s. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { MqttClientNode } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { protocol, S, samples } from "../../protocol/baseline/mqtt/support.ts";
@@ -39,8 +39,8 @@ const anyChannel = fc.array(anyDelays, { maxLength: 80 });
 const allSamples = Array.from({ length: COUNT }, (_, i) => i);
 
 describe("MQTT over small-device TCP over an arbitrary channel", () => {
-  it("with QoS 1 delivers every sample once and in order, despite timeouts and reconnections", () => {
-    fc.assert(
+  it("with QoS 1 delivers every sample once and in order, despite timeouts and reconnections", async () => {
+    await fc.assert(
       fc.property(anyChannel, (delays) => {
         const { delivered, node } = runSamples(delays, { qos: 1 });
         expect(delivered).toEqual(allSamples);
@@ -51,8 +51,8 @@ describe("MQTT over small-device TCP over an arbitrary channel", () => {
     );
   });
 
-  it("with QoS 0 delivers no sample twice or out of order", () => {
-    fc.assert(
+  it("with QoS 0 delivers no sample twice or out of order", async () => {
+    await fc.assert(
       fc.property(anyChannel, (delays) => {
         const { delivered, node } = runSamples(delays, { qos: 0 });
         expect(delivered).toEqual(allSamples.filter((i) => delivered.includes(i)));

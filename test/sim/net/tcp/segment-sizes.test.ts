@@ -1,5 +1,5 @@
 /** `longest` is the MSS, at most 1,220 bytes (the IPv6 MTU less the IPv6 and TCP headers); `framed` is the data that fits one frame. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fragment } from "../../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress } from "../../../../sim/net/sixlowpan/iphc.ts";
@@ -74,9 +74,9 @@ describe("the payload of the next segment", () => {
     expect(segments(writes(94), { longest: 50 })).toEqual([50, 44]);
   });
 
-  it("is never empty, and successive payloads carry all written bytes in order", () => {
+  it("is never empty, and successive payloads carry all written bytes in order", async () => {
     const lengths = fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         lengths,
         fc.integer({ min: 1, max: 400 }),

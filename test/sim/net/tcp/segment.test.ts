@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   decodeSegment,
@@ -25,8 +25,8 @@ describe("TCP segments", () => {
     payload: fc.uint8Array({ maxLength: 100 }),
   });
 
-  it("round-trip, and are rejected with a flipped bit or a wrong address", () => {
-    fc.assert(
+  it("round-trip, and are rejected with a flipped bit or a wrong address", async () => {
+    await fc.assert(
       fc.property(segment, fc.nat(), fc.integer({ min: 0, max: 7 }), (sent, at, bit) => {
         const bytes = encodeSegment(sent, SOURCE, DESTINATION);
         expect(decodeSegment(bytes, SOURCE, DESTINATION)).toEqual(sent);
@@ -46,11 +46,11 @@ describe("TCP segments", () => {
     expect([...bytes]).toEqual(expected);
   });
 
-  it("decoded from damaged bytes throw only TcpError", () => {
+  it("decoded from damaged bytes throw only TcpError", async () => {
     // The checksum refuses almost all damage, so only the unchecked decoder gets as far as the header.
     const decoders = [(bytes: Uint8Array) => decodeSegment(bytes, SOURCE, DESTINATION), decodeSegmentUnchecked];
     const encoded = segment.map((sent) => encodeSegment(sent, SOURCE, DESTINATION));
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the checksum is wrong", "the header does not fit"],
       fc.property(damagedOrGarbage(encoded, 64), (bytes) => {
         for (const decode of decoders) {

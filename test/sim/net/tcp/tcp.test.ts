@@ -3,7 +3,7 @@
  * `delays` gives, for each datagram in turn, the delays of its copies in µs; an empty list loses it. Later datagrams take `HOP_US`.
  * Flags are written as initials: SYN, FIN, RST, PSH, ACK. The MSS is 89 bytes, one IEEE 802.15.4 frame.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   backedOffTimeoutUs,
@@ -93,8 +93,8 @@ const scenario = fc.record({
 });
 
 describe("a byte stream over an arbitrary channel", () => {
-  it("arrives exactly once and in order or is reset, with both ends consistent and no timer left", () => {
-    fc.assert(
+  it("arrives exactly once and in order or is reset, with both ends consistent and no timer left", async () => {
+    await fc.assert(
       fc.property(scenario, ({ delays, up, down, chunk }) => {
         const sent = counting(up);
         const answer = counting(down, 99);

@@ -1,5 +1,5 @@
 /** Batching in the baseline protocols. In the metrics, `transmissions` counts the readings that nodes published, not frames. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeReadings, encodeReadings } from "../../../../sim/protocol/baseline/payload.ts";
 import { BATCH_TIMER, SampleReporter } from "../../../../sim/protocol/baseline/sample-reporter.ts";
@@ -122,9 +122,9 @@ protocols:
   const batch = fc.array(reading, { minLength: 1, maxLength: 9 });
   const FORMS = ["json", "compact", "binary"];
 
-  it.each(FORMS)("decode from a damaged %s payload to finite readings or to nothing", (form) => {
+  it.each(FORMS)("decode from a damaged %s payload to finite readings or to nothing", async (form) => {
     const payloads = batch.map((readings) => encodeReadings(readings, { form, decimals: 2, unit: "Hz" }));
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedPayloads(payloads, 40), (bytes) => {
         const readings = decodeReadings(bytes, { form }, "n");
@@ -136,8 +136,8 @@ protocols:
     );
   });
 
-  it("round-trip through their payload, and truncated JSON decodes to undefined", () => {
-    fc.assert(
+  it("round-trip through their payload, and truncated JSON decodes to undefined", async () => {
+    await fc.assert(
       fc.property(batch, fc.constantFrom(...FORMS), (readings, form) => {
         const payload = encodeReadings(readings, { form, decimals: 2, unit: "Hz" });
         expect(decodeReadings(payload, { form }, "n")).toEqual(readings);

@@ -1,5 +1,5 @@
 /** Generates input for the decoders of payloads. Few changes to a byte leave JSON valid, whereas most changes to a digit do. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
 
 const isDigit = (byte: number) => byte >= 0x30 && byte <= 0x39;

@@ -1,5 +1,5 @@
 /** Node names with characters that MQTT topics or CoAP URIs reserve. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeMessage, encodeMessage } from "../../../../sim/protocol/baseline/coap/message.ts";
 import { buildRegistration, readEndpointName } from "../../../../sim/protocol/baseline/coap/resource-directory.ts";
@@ -15,8 +15,8 @@ const anyName = fc.string({ unit, minLength: 1 });
 const templateOf = (text: string) => TopicTemplate.parse(text) as TopicTemplate;
 
 describe("a node's name", () => {
-  it("forms one topic level that matches the subscription, and can be read back", () => {
-    fc.assert(
+  it("forms one topic level that matches the subscription, and can be read back", async () => {
+    await fc.assert(
       fc.property(anyName, fc.constantFrom("{node}", "sensors/{node}", "{node}/status", "a/{node}/b"), (name, text) => {
         const template = templateOf(text);
         const topic = template.topicFor(name);
@@ -38,8 +38,8 @@ describe("a node's name", () => {
       expect(templateOf("s/{node}").parseSender(`s/${level}`)).toBe(level);
   });
 
-  it("survives a CoAP registration", () => {
-    fc.assert(
+  it("survives a CoAP registration", async () => {
+    await fc.assert(
       fc.property(anyName, (name) => {
         const datagram = encodeMessage(buildRegistration(1, name, "reading"));
         expect(readEndpointName(decodeMessage(datagram)!)).toBe(name);

@@ -1,6 +1,6 @@
 // Payloads of samples that are not a single number: texts and sets of quantities. A reading's `value` is then an index or a packed number.
 // `samples` is the codec for such values. The last two arguments of `decodeReadings` supply origin and timestamp to forms that lack them.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { PackedQuantities } from "../../../../models/base/packed-quantities.ts";
 import { TextTable } from "../../../../models/base/text-table.ts";
@@ -30,13 +30,13 @@ describe("a text payload", () => {
     expect(payloads[3]).toHaveLength(6 + 2 + 8);
   });
 
-  it("round-trips, and is rejected if truncated or if the text is not in the table", () => {
+  it("round-trips, and is rejected if truncated or if the text is not in the table", async () => {
     const reading = fc.record({
       origin: fc.constant("n"),
       timestampMs: fc.integer({ min: 0, max: 2 ** 47 }),
       value: fc.nat(4),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...forms), fc.array(reading, { minLength: 1, maxLength: 4 }), (form, readings) => {
         const sent = form === "value" ? readings.slice(0, 1) : readings;
         const payload = encodeReadings(sent, { form, decimals: 2, unit: "", samples });
@@ -91,10 +91,10 @@ describe("a payload of several quantities", () => {
     expect(payloadAs("float")).toHaveLength(8);
   });
 
-  it("round-trips, and is rejected if a quantity is missing", () => {
+  it("round-trips, and is rejected if a quantity is missing", async () => {
     // The packed number: temperature step + 400 × humidity step.
     const number = fc.tuple(fc.nat(399), fc.nat(100)).map(([temperature, humidity]) => temperature + 400 * humidity);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom("json", "compact", "value", "binary", "float"), number, (form, value) => {
         const reading = { origin: "n", timestampMs: 7, value };
         const payload = encodeReadings([reading], { form, decimals: 2, unit: "", samples });

@@ -1,5 +1,5 @@
 /** The raw UDP message of the scalar baselines. `perSample` is an optional trend, and `earlier` holds the other readings of a batch. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   decodeScalar,
@@ -30,8 +30,8 @@ test("encodes to hand-computed bytes", () => {
   expect(Buffer.from(bytes).toString("hex")).toBe("026e31019b76daa80002c0200000");
 });
 
-test("round-trips in 12 bytes plus the name, 4 for a trend, and 8 per earlier reading", () => {
-  fc.assert(
+test("round-trips in 12 bytes plus the name, 4 for a trend, and 8 per earlier reading", async () => {
+  await fc.assert(
     fc.property(message, (content) => {
       const bytes = encodeScalar(content);
       expect(bytes.length).toBe(
@@ -44,8 +44,8 @@ test("round-trips in 12 bytes plus the name, 4 for a trend, and 8 per earlier re
   );
 });
 
-test("a forwarded copy has a decremented TTL and is cached", () => {
-  fc.assert(
+test("a forwarded copy has a decremented TTL and is cached", async () => {
+  await fc.assert(
     fc.property(
       message.filter(({ ttl }) => ttl > 0),
       (content) => {
@@ -61,8 +61,8 @@ test("a forwarded copy has a decremented TTL and is cached", () => {
   expect(() => scalarCodec.forwardedCopy(last)).toThrow(RangeError);
 });
 
-test("arbitrary and damaged bytes decode to a canonical message or throw a ScalarMessageError", () => {
-  assertProperty(
+test("arbitrary and damaged bytes decode to a canonical message or throw a ScalarMessageError", async () => {
+  await assertProperty(
     ["the bytes decode", "the bytes are refused"],
     fc.property(
       damagedOrGarbage(

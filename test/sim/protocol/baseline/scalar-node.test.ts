@@ -1,7 +1,7 @@
 // The raw UDP baselines, send-all and deadband, on fake hosts that record what a node sends, delivers and counts (`notes`).
 // `scanSamples(block, from, to)` returns the index of the next sample to send, or `to`. In a lossless `FakeNetwork`,
 // `sample(node, value)` takes a reading, and `settle()` runs until the network is idle.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { publishedSamples } from "../../../../models/sensor/published-vibration.ts";
 import type { Protocol } from "../../../../sim/host.ts";
@@ -44,9 +44,9 @@ function sentOf(protocol: Protocol, values: readonly number[]): number[] {
 }
 
 describe("sample selection", () => {
-  test("send-all sends every sample, and the deadband matches a reference model", () => {
+  test("send-all sends every sample, and the deadband matches a reference model", async () => {
     const samples = fc.array(fc.integer({ min: -5, max: 5 }), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(samples, fc.nat(4), (values, delta) => {
         expect(sentOf(sendAll.build(settings, context), values)).toEqual(values.map((_, i) => i));
         let last: number | undefined;
@@ -117,9 +117,9 @@ describe("routing", () => {
   });
 });
 
-test("a node restored from a snapshot behaves identically", () => {
+test("a node restored from a snapshot behaves identically", async () => {
   const step = fc.tuple(fc.constantFrom("sample", "frame", "wait"), fc.nat(9));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 20 }), fc.nat(19), (steps, at) => {
       const run = ({ restoreAt }: { restoreAt?: number }) => {
         const protocol = withDelta(3);
@@ -139,9 +139,9 @@ test("a node restored from a snapshot behaves identically", () => {
   );
 });
 
-test("undecodable bytes are counted as malformed", () => {
+test("undecodable bytes are counted as malformed", async () => {
   const frames = fc.nat(1000).map((n) => encodeScalar({ nodeId: "other", timestampMs: n, ttl: n % 3, value: n }));
-  assertProperty(
+  await assertProperty(
     ["the bytes decode", "the bytes are refused"],
     fc.property(damagedOrGarbage(frames, 30), (bytes) => {
       const host = new FakeHost();

@@ -1,5 +1,5 @@
 /** Payloads without a timestamp. To measure latency, the simulator recovers it from the origin's record of published values. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../models/link/loss-catalogue.ts";
 import { PublishedValues } from "../../../../sim/node/published-values.ts";
@@ -38,8 +38,8 @@ describe("a reading sent as a bare number", () => {
     },
   );
 
-  it("is delivered exactly once with QoS 1, despite frame loss", () => {
-    fc.assert(
+  it("is delivered exactly once with QoS 1, despite frame loss", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 4 }), fc.constantFrom(0, 0.2), (nodes, loss) => {
         const plain = worldOf({ ...PLAIN, nodes, samples: 12, periodUs: 5 * S, retries: 1 });
         const medium = { ...plain.medium, loss: createBernoulli(loss) };

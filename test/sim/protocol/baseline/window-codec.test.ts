@@ -1,7 +1,7 @@
 // A window is a short stretch of a multi-channel signal; a reading's `value` is its index. The setting `of` selects its description on the
 // air: its samples (`channels`), `features`, `vector` or `label`. The receiver decodes that to a state: the class of the window.
 // SIGNAL is synthetic, with three states; `madeUpModel` is a small classifier for it, and `expectedMessages` applies that directly.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { stateOfValue, stateValue } from "../../../../models/base/signal-windows.ts";
 import {
@@ -37,29 +37,32 @@ describe.each([
   };
   const codec = resolveWindowCodec({ of }, context);
 
-  it.each(FORMS)("decodes to the classifier's state in the form %s, and garbage to a state or nothing", (payload) => {
-    const format = resolvePayloadFormat({ of, payload }, context);
-    const payloadOf = (value) => encodeReadings([{ origin: "a", timestampMs: 7, value }], format).slice();
-    const decode = (bytes) => decodeReadings(bytes, format, "a", () => 7);
-    fc.assert(
-      fc.property(anyWindow, (value) => {
-        expect(decode(payloadOf(value))).toEqual([{ origin: "a", timestampMs: 7, value: stateOfWindow(value) }]);
-      }),
-    );
-    assertProperty(
-      ["the bytes decode", "the bytes are refused"],
-      fc.property(damagedPayloads(anyWindow.map(payloadOf), 16), (bytes) => {
-        const readings = decode(bytes);
-        reach(readings === undefined ? "the bytes are refused" : "the bytes decode");
-        expect((readings ?? []).every((one) => isState(one.value))).toBe(true);
-      }),
-      { numRuns: 400 },
-    );
-  });
+  it.each(FORMS)(
+    "decodes to the classifier's state in the form %s, and garbage to a state or nothing",
+    async (payload) => {
+      const format = resolvePayloadFormat({ of, payload }, context);
+      const payloadOf = (value) => encodeReadings([{ origin: "a", timestampMs: 7, value }], format).slice();
+      const decode = (bytes) => decodeReadings(bytes, format, "a", () => 7);
+      await fc.assert(
+        fc.property(anyWindow, (value) => {
+          expect(decode(payloadOf(value))).toEqual([{ origin: "a", timestampMs: 7, value: stateOfWindow(value) }]);
+        }),
+      );
+      await assertProperty(
+        ["the bytes decode", "the bytes are refused"],
+        fc.property(damagedPayloads(anyWindow.map(payloadOf), 16), (bytes) => {
+          const readings = decode(bytes);
+          reach(readings === undefined ? "the bytes are refused" : "the bytes decode");
+          expect((readings ?? []).every((one) => isState(one.value))).toBe(true);
+        }),
+        { numRuns: 400 },
+      );
+    },
+  );
 
-  it("crosses relays in a raw message of 8 bytes plus name and description, with its batch", () => {
+  it("crosses relays in a raw message of 8 bytes plus name and description, with its batch", async () => {
     const { decode, forwardedCopy } = opaqueMessageCodec(codec);
-    fc.assert(
+    await fc.assert(
       fc.property(anyWindow, anyWindow, (value, before) => {
         const draft = { nodeId: "pump", timestampMs: 99, ttl: 3, value, earlier: [{ agoMs: 5, value: before }] };
         const frame = encodeScalar(draft, codec);
@@ -73,13 +76,13 @@ describe.each([
     );
   });
 
-  it("decodes a garbled raw message to a state or nothing", () => {
+  it("decodes a garbled raw message to a state or nothing", async () => {
     const { decode } = opaqueMessageCodec(codec);
     const frames = fc.tuple(anyWindow, fc.array(anyWindow, { maxLength: 2 })).map(([value, before]) => {
       const earlier = before.map((one, i) => ({ agoMs: 9 - i, value: one }));
       return encodeScalar({ nodeId: "pump", timestampMs: 99, ttl: 3, value, earlier }, codec);
     });
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(frames, 40), (bytes) => {
         const message = decode(bytes);

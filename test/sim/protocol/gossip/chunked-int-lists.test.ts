@@ -2,7 +2,7 @@
  * Integer lists stored as linked chunks of 7 numbers in one pool. The caller keeps each list's head (its newest chunk) and length,
  * and passes both: `push(head, length, number)` and `remove(head, length, number)` return the new head.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { ChunkedIntLists, NO_CHUNK, NOT_FOUND } from "../../../../sim/protocol/gossip/seen-cache.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";
@@ -17,8 +17,8 @@ const step = fc.record({
   number: fc.integer({ min: 1, max: 40 }),
 });
 
-test("lists that share a pool match an array model", () => {
-  assertProperty(
+test("lists that share a pool match an array model", async () => {
+  await assertProperty(
     ["a number is removed from an older chunk", "a list of several chunks is dropped"],
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const chunks = new ChunkedIntLists();

@@ -1,5 +1,5 @@
 /** Counter-based gossip: a node waits for a random back-off, and rebroadcasts only if it heard fewer than `threshold` copies. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { TIMER } from "../../../../sim/protocol/framework/timers.ts";
 import { CounterGossip } from "../../../../sim/protocol/gossip/gossip.ts";
@@ -23,9 +23,9 @@ const messageOf = (number: number, { ttl = 2 } = {}): Message => ({
 });
 const settings = { ttl: 3, threshold: 3, backoff: 1000 };
 
-test("a message is rebroadcast unless the copy count reaches the threshold during the back-off, also across a snapshot", () => {
+test("a message is rebroadcast unless the copy count reaches the threshold during the back-off, also across a snapshot", async () => {
   const received = fc.array(fc.nat(4), { maxLength: 25 });
-  assertProperty(
+  await assertProperty(
     [
       "one message is withheld and another rebroadcast",
       "copies on both sides of the snapshot just reach the threshold",
@@ -96,8 +96,8 @@ function queueingHost(options = {}) {
 const GATEWAY = 9;
 const endBackoffs = (host, relay) => host.advance(1000, { onTimer: (timer: number) => relay.onTimer(timer) } as never);
 
-test("a copy is withdrawn from the radio's queue at the threshold, once, and also across a snapshot", () => {
-  assertProperty(
+test("a copy is withdrawn from the radio's queue at the threshold, once, and also across a snapshot", async () => {
+  await assertProperty(
     ["a duplicate follows a withdrawal", "a copy is on the air at the threshold"],
     fc.property(fc.array(fc.nat(4), { maxLength: 25 }), fc.subarray([0, 1, 2, 3, 4]), (duplicates, begun) => {
       const { host, onAir, withdrawn } = queueingHost();

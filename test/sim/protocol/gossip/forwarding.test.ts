@@ -1,6 +1,6 @@
 // To whom a gossip relay forwards. A fake host returns the given `draws` as its random numbers, and records the frames `sent` and the
 // counters incremented (`notes`). `onAccepted` hands the relay a new message and the neighbour that sent it.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fanoutForwarding, flooding, Gossip, probabilisticForwarding } from "../../../../sim/protocol/gossip/gossip.ts";
 import type { Message, MessageCodec } from "../../../../sim/protocol/gossip/relay.ts";
@@ -12,9 +12,9 @@ const frame = Uint8Array.of(7);
 const draw = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 
 describe("fanout forwarding", () => {
-  it("selects distinct neighbours other than the sender, up to the fanout", () => {
+  it("selects distinct neighbours other than the sender, up to the fanout", async () => {
     const neighbours = fc.uniqueArray(fc.nat(15), { maxLength: 12 }).map((all) => all.toSorted((a, b) => a - b));
-    assertProperty(
+    await assertProperty(
       ["the sender is a neighbour, and the fanout leaves a choice", "the fanout exceeds the candidates"],
       fc.property(
         neighbours,

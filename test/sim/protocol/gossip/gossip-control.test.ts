@@ -1,5 +1,5 @@
 /** Plumtree's control messages: IHAVE announces a message, GRAFT requests it, and PRUNE removes a link from the tree. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { EventError } from "../../../../sim/protocol/framework/event-error.ts";
 import {
@@ -23,8 +23,8 @@ const control: fc.Arbitrary<GossipControl> = fc.oneof(
 );
 
 describe("a gossip control message", () => {
-  it("round-trips, and has the documented byte layout", () => {
-    assertProperty(
+  it("round-trips, and has the documented byte layout", async () => {
+    await assertProperty(
       ["the message is a PRUNE", "the timestamp needs more than 32 bits"],
       fc.property(control, (original) => {
         const frame = encodeControl(original);
@@ -47,8 +47,8 @@ describe("a gossip control message", () => {
     expect(decodeControlOrError(event)).toBeInstanceOf(EventError);
   });
 
-  it("decodes from corrupted bytes to a control message or an EventError", () => {
-    assertProperty(
+  it("decodes from corrupted bytes to a control message or an EventError", async () => {
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(
         fc.oneof(damagedOrGarbage(control.map(encodeControl), 40), damaged(ihaveOrGraft.map(encodeControl))),

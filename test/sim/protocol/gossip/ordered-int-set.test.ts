@@ -1,5 +1,5 @@
 // A set of positive integers in insertion order: `push` appends, `remove` deletes anywhere, and `shift` takes the oldest.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { OrderedIntSet } from "../../../../sim/protocol/gossip/seen-cache.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";
@@ -13,8 +13,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.record({ kind: fc.constant("shift" as const), number: fc.constant(0) }) },
 );
 
-test("matches an array model", () => {
-  assertProperty(
+test("matches an array model", async () => {
+  await assertProperty(
     ["a number is removed from the middle", "the ring of 128 entries wraps around"],
     fc.property(fc.array(step, { maxLength: 400 }), (steps) => {
       const queue = new OrderedIntSet();

@@ -1,6 +1,6 @@
 // Plumtree against a reference model of one node, and in small networks with failures. A node sends payloads to its eager peers and only
 // announcements (IHAVE) to its lazy ones. A duplicate makes a link lazy (PRUNE); requesting a missed message makes it eager (GRAFT).
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { TIMER } from "../../../../sim/protocol/framework/timers.ts";
 import { DuplicateFilter } from "../../../../sim/protocol/gossip/duplicate-filter.ts";
@@ -162,8 +162,8 @@ describe("a Plumtree node", () => {
     return { frames: model.sent, lazy: [...model.lazy].sort((a, b) => a - b) };
   };
 
-  it("sends the same frames as the model for any input, also across snapshots", () => {
-    assertProperty(
+  it("sends the same frames as the model for any input, also across snapshots", async () => {
+    await assertProperty(
       [
         "a lazy peer gets an announcement",
         "the node answers a GRAFT",
@@ -177,7 +177,7 @@ describe("a Plumtree node", () => {
     );
   });
 
-  it("differs from the model if pruning or grafting is disabled", () => {
+  it("differs from the model if pruning or grafting is disabled", async () => {
     class NeverPrunes extends Plumtree<Message> {
       override onDuplicate(): void {}
     }
@@ -188,7 +188,7 @@ describe("a Plumtree node", () => {
       const makeFaulty = (...parts: ConstructorParameters<typeof Plumtree<Message>>) => new Faulty(...parts);
       const differsFromModel = (all: readonly Step[]) =>
         runNode(all, makeFaulty).frames.join() !== modelled(all).frames.join();
-      expect(fc.sample(steps, 60).some(differsFromModel)).toBe(true);
+      expect((await fc.sample(steps, 60)).some(differsFromModel)).toBe(true);
     }
   });
 
@@ -250,8 +250,8 @@ describe("a network", () => {
     return { reached, payloads: sent.filter(({ frame }) => frame[0] !== 0).length };
   };
 
-  it("converges to a spanning tree: all nodes receive every message, without duplicates from the second on", () => {
-    assertProperty(
+  it("converges to a spanning tree: all nodes receive every message, without duplicates from the second on", async () => {
+    await assertProperty(
       ["the graph has a cycle"],
       fc.property(graph, fc.nat(99), (neighbours, at) => {
         const network = networkOf(neighbours);
@@ -269,8 +269,8 @@ describe("a network", () => {
     );
   });
 
-  it("repairs the tree after node failures, and reaches all nodes that are still connected", () => {
-    assertProperty(
+  it("repairs the tree after node failures, and reaches all nodes that are still connected", async () => {
+    await assertProperty(
       ["a node grafts a link", "the failures cut off a live node"],
       fc.property(graph, fc.nat(99), (neighbours, at) => {
         const network = networkOf(neighbours);

@@ -1,5 +1,5 @@
 /** The LRU cache for duplicate detection. Caches share a table that maps message identities to reference-counted integer IDs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MessageIdTable, SeenCache } from "../../../../sim/protocol/gossip/seen-cache.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";
@@ -68,9 +68,9 @@ test.each([
   { min: 71, max: 150, identities: 200, free: 20 },
 ])(
   "matches a reference LRU cache of $min to $max entries while it shares its ID table with another",
-  ({ min, max, identities, free }) => {
+  async ({ min, max, identities, free }) => {
     const steps = fc.array(stepAmong(identities), { maxLength: 200 });
-    assertProperty(
+    await assertProperty(
       ["a cache evicts an identity that the other holds", "an eviction frees an ID", "a lookup renews an older entry"],
       fc.property(fc.integer({ min, max }), fc.nat(free), steps, expectMatchesModel),
       { numRuns: 50 },

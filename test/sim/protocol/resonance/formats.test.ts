@@ -1,7 +1,7 @@
 /** The .proto schemas and the examples in docs/reference/wire-formats.md agree with the exported codecs. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, it } from "vitest";
 import { decodePointEvent, encodePointEvent } from "../../../../sim/protocol/resonance/point-event.ts";
@@ -16,7 +16,7 @@ const plain = (message: protobuf.Message, type: protobuf.Type) =>
   type.toObject(message, { longs: Number, defaults: true });
 
 describe("the schemas", () => {
-  it("describe semantic events as they are sent and read", () => {
+  it("describe semantic events as they are sent and read", async () => {
     const type = typeOf("semantic-event.proto", "sep.SemanticEvent");
     const event = fc.record({
       nodeId: text,
@@ -27,7 +27,7 @@ describe("the schemas", () => {
       label: text,
       meta: fc.dictionary(text, text, { maxKeys: 3 }),
     });
-    assertProperty(
+    await assertProperty(
       ["no field has its default value"],
       fc.property(event, ({ meta, ...fields }) => {
         reach(
@@ -79,7 +79,7 @@ describe("the formats for other programs", () => {
     [0, "23 pump-7 1,0,-1,1,1,0\n"],
     [1, "49 0.5,-1,2\n"],
   ])("give the documented output in example %i", (i, output) => {
-    const options = ["--input-type=module-typescript", "--disable-warning=ExperimentalWarning", "--eval", examples[i]!];
+    const options = ["--input-type=module-typescript", "--eval", examples[i]!];
     const { stdout, stderr } = spawnSync(process.execPath, options, { cwd: root, encoding: "utf8" });
     expect({ stdout, stderr }).toEqual({ stdout: output, stderr: "" });
   });

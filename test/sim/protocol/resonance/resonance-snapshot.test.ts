@@ -1,5 +1,5 @@
 // A Resonance node on a fake host takes samples, receives events and waits. Restoring it from its snapshot must change nothing.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { PlainData, ProtocolNode } from "../../../../sim/host.ts";
 import { encodeEvent } from "../../../../sim/protocol/resonance/semantic-event.ts";
@@ -82,8 +82,8 @@ function run(
 
 const steps = fc.array(step, { minLength: 1, maxLength: 25 });
 
-test("a node restored from a snapshot behaves identically", () => {
-  assertProperty(
+test("a node restored from a snapshot behaves identically", async () => {
+  await assertProperty(
     ["the node is restored after it has published", "the node is restored while a timer runs"],
     fc.property(settings, steps, fc.nat(24), (changes, schedule, at) => {
       expect(run(changes, schedule, { restoreAt: at % schedule.length })).toEqual(run(changes, schedule));
@@ -101,8 +101,8 @@ test("the comparison detects a snapshot that omits the last state", () => {
   expect(run({}, schedule, { restoreAt: 1, through: withoutLastState })).not.toEqual(run({}, schedule));
 });
 
-test("taking a snapshot changes nothing", () => {
-  assertProperty(
+test("taking a snapshot changes nothing", async () => {
+  await assertProperty(
     ["the node both publishes and delivers"],
     fc.property(settings, steps, (changes, schedule) => {
       const reference = run(changes, schedule);

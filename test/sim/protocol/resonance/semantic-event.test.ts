@@ -1,5 +1,5 @@
 /** The two protobuf event formats: sep.SemanticEvent for the mesh, and resonance.SemanticEvent (a point event) between two nodes. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
 import { EventError } from "../../../../sim/protocol/framework/event-error.ts";
@@ -59,8 +59,8 @@ describe("sep.SemanticEvent", () => {
     expect(hex(bytes)).toBe("0a026e311080d0eab6b7331a028c00200628023201613a060a016b120176");
   });
 
-  test("round-trips to a frozen event with its identity and its meta sorted by key", () => {
-    assertProperty(
+  test("round-trips to a frozen event with its identity and its meta sorted by key", async () => {
+    await assertProperty(
       ["the meta entries are out of order"],
       fc.property(event, (content) => {
         const decoded = decodeEvent(encodeEvent(content));
@@ -76,8 +76,8 @@ describe("sep.SemanticEvent", () => {
     );
   });
 
-  test("interoperates with protobufjs's reflection", () => {
-    assertProperty(
+  test("interoperates with protobufjs's reflection", async () => {
+    await assertProperty(
       ["the timestamp is negative and needs over 32 bits", "the event has meta entries"],
       fc.property(event, (content) => {
         reach("the timestamp is negative and needs over 32 bits", content.timestampMs < -(2 ** 32));
@@ -143,11 +143,11 @@ describe("sep.SemanticEvent", () => {
     expect(decodeEventOrError(broken)).toBe(decodeEventOrError(broken));
   });
 
-  test("a forwarded copy has a decremented TTL, is cached, and matches its bytes", () => {
+  test("a forwarded copy has a decremented TTL, is cached, and matches its bytes", async () => {
     // A TTL of 0 is omitted, and a varint holds seven bits in a byte.
     const SHORTENING_TTLS = [1, 2 ** 7, 2 ** 14, 2 ** 21, 2 ** 28];
     const ttls = fc.oneof(fc.integer({ min: 1, max: 4_294_967_295 }), fc.constantFrom(...SHORTENING_TTLS));
-    assertProperty(
+    await assertProperty(
       ["the decrement shortens the encoded TTL", "fields follow the TTL"],
       fc.property(event, ttls, (fields, ttl) => {
         const content = { ...fields, ttl };
@@ -208,7 +208,7 @@ describe("sep.SemanticEvent", () => {
     expect(errorCodeOf(() => decodeEvent(new Uint8Array(65_537)))).toBe("too-long");
   });
 
-  test("arbitrary, truncated and corrupted bytes decode to an event or throw an EventError", () => {
+  test("arbitrary, truncated and corrupted bytes decode to an event or throw an EventError", async () => {
     // Damage to text mostly breaks its UTF-8, so half of the events have little.
     const valid = fc.oneof(
       event.map(encodeEvent),
@@ -216,7 +216,7 @@ describe("sep.SemanticEvent", () => {
       event.map((content) => encodeEvent({ ...content, nodeId: "n", label: "", meta: [] })),
       point.map((content) => encodePointEvent({ ...content, sourceId: "n", debugLabel: "" })),
     );
-    assertProperty(
+    await assertProperty(
       ["the bytes decode to an event", "the bytes decode to a point event", "both decoders reject the bytes"],
       fc.property(damagedOrGarbage(valid, 60), (bytes) => {
         const [asEvent, asPoint] = [decodeEvent, decodePointEvent].map((decode) => errorCodeOf(() => decode(bytes)));
@@ -235,8 +235,8 @@ describe("sep.SemanticEvent", () => {
 });
 
 describe("resonance.SemanticEvent", () => {
-  test("round-trips", () => {
-    assertProperty(
+  test("round-trips", async () => {
+    await assertProperty(
       ["the embedding has several components"],
       fc.property(point, (content) => {
         reach("the embedding has several components", content.embedding.length > 1);
@@ -245,9 +245,9 @@ describe("resonance.SemanticEvent", () => {
     );
   });
 
-  test.each(["p.Point", "p.PointUnpacked"])("decodes the protobufjs encoding of %s", (name) => {
+  test.each(["p.Point", "p.PointUnpacked"])("decodes the protobufjs encoding of %s", async (name) => {
     const Point = schema.lookupType(name);
-    assertProperty(
+    await assertProperty(
       ["the embedding has several components"],
       fc.property(point, ({ sourceId, createdAtS, embedding, debugLabel }) => {
         reach("the embedding has several components", embedding.length > 1);

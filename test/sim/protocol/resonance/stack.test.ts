@@ -1,7 +1,7 @@
 // Resonance in whole networks, with its optional parts: V-Frame framing, phase locking (`phase`), and alignment. Nodes send readings as
 // vectors; with different encoders, they must first align their vector spaces from anchors (reference vectors that both encode).
 // `alignedShare` and `lockedShare` are the shares of nodes that are aligned and phase-locked. Equal digests mean identical runs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Host, Protocol } from "../../../../sim/host.ts";
 import { encodeEvent } from "../../../../sim/protocol/resonance/semantic-event.ts";
@@ -121,8 +121,8 @@ function networkSettings({ seed, kind, count, gateways, hasRadio, faults }) {
 }
 
 describe("any combination of parts, topology and faults", () => {
-  it("keeps the invariants and the TTL, reads no vector wrongly, and is aligned and locked 10 min after the faults", () => {
-    assertProperty(
+  it("keeps the invariants and the TTL, reads no vector wrongly, and is aligned and locked 10 min after the faults", async () => {
+    await assertProperty(
       [
         "an event is delivered over several hops",
         "aligned nodes deliver despite faults",
@@ -331,7 +331,7 @@ describe("V-Frames as framing", () => {
     expect(metrics.facts["unknown-space"]).toBe(runChecked(scenarioText(resonance)).metrics.deliveries);
   });
 
-  it("leave a node's state unchanged if malformed, as do anchor frames", () => {
+  it("leave a node's state unchanged if malformed, as do anchor frames", async () => {
     const built = build(scenarioOf(scenarioText(ALL_PARTS)), () => "");
     const { protocol } = built.protocols[0];
     const frames: Uint8Array[] = [];
@@ -357,7 +357,7 @@ describe("V-Frames as framing", () => {
     // Any frame shows the phase lock that its sender is still in reach.
     world.protocolNode(1).onFrame(new Uint8Array(), 0);
     const before = structuredClone(world.protocolNode(1).snapshot());
-    assertProperty(
+    await assertProperty(
       ["the bytes begin as a set-up frame", "the bytes begin as another frame"],
       fc.property(malformed, (bytes) => {
         reach(protocol.isSetUp(bytes) ? "the bytes begin as a set-up frame" : "the bytes begin as another frame");

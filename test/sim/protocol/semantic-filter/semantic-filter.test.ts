@@ -1,5 +1,5 @@
 /** The semantic filter sends a sample if the cosine distance of its vector (its state) from the last one sent exceeds a threshold. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { cosineDistance } from "../../../../models/base/cosine-distance.ts";
 import type { Codeword, Encoder } from "../../../../models/base/encoder.ts";
@@ -52,8 +52,8 @@ function sentBy(rule: SemanticFilterRule, samples: readonly number[]): number[] 
   }
 }
 
-test("a block scan selects the same samples as the specification", () => {
-  assertProperty(
+test("a block scan selects the same samples as the specification", async () => {
+  await assertProperty(
     ["a change follows a suppressed sample"],
     fc.property(values, threshold, (samples, theta) => {
       const model = new Model(theta);

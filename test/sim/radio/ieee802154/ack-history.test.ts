@@ -1,7 +1,8 @@
 /** Under low-power listening, a sender predicts a neighbour's wake-ups from the time of its last ACK. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { AckHistory } from "../../../../sim/radio/ieee802154/wake-predictor.ts";
+import { checkProperty } from "../../../support/properties.ts";
 
 const NODES = 4;
 const node = fc.nat(NODES - 1);
@@ -58,19 +59,19 @@ const misses = fc.tuple(node, node, fc.nat(20)).map(([from, to, count]) => {
 });
 const anyHistory = fc.tuple(steps, misses, steps).map((parts) => parts.flat());
 
-test("AckHistory keeps the last ACK time per link until too many ACKs are missed", () => {
+test("AckHistory keeps the last ACK time per link until too many ACKs are missed", async () => {
   const clock = { nowUs: 0 };
-  fc.assert(fc.property(anyHistory, (all) => matchesModel(new AckHistory(NODES, clock), clock, all)));
+  await fc.assert(fc.property(anyHistory, (all) => matchesModel(new AckHistory(NODES, clock), clock, all)));
 });
 
-test("the comparison detects an entry that expires after a single miss", () => {
+test("the comparison detects an entry that expires after a single miss", async () => {
   class ExpiresAtOnce extends AckHistory {
     override recordMiss(transmitter: number, receiver: number): void {
       for (let i = 0; i < MAX_MISSES; i++) super.recordMiss(transmitter, receiver);
     }
   }
   const clock = { nowUs: 0 };
-  const { failed } = fc.check(
+  const { failed } = await checkProperty(
     fc.property(anyHistory, (all) => matchesModel(new ExpiresAtOnce(NODES, clock), clock, all)),
   );
   expect(failed).toBe(true);

@@ -4,7 +4,7 @@
  * The harness takes SNRs in dB and MAC modes. `sendAt(µs, from, to, bytes, token)` broadcasts if `to` is −1 or omitted.
  * In the log, "delivered" has the token as `detail`, "ended" has it as `other`, and the `detail` of "air" ends with the bytes on air.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
@@ -169,9 +169,9 @@ function runFamily(
 }
 
 describe("frames for CSL leaves", () => {
-  test("reach a single leaf within a period, each once", () => {
+  test("reach a single leaf within a period, each once", async () => {
     let longestPeriods = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(family, (recipe) => {
         const harness = runFamily({ ...recipe, leaves: 1 }, strongSnrDb());
         const delivered = harness.of("delivered", LEAF);
@@ -187,9 +187,9 @@ describe("frames for CSL leaves", () => {
     expect(longestPeriods).toBeGreaterThan(0.75);
   });
 
-  test("are delivered at most once over lossy links, and always if acknowledged", () => {
+  test("are delivered at most once over lossy links, and always if acknowledged", async () => {
     let lost = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(family, fc.constantFrom(-3, -2.5, 20), (recipe, snrDb) => {
         const harness = runFamily(recipe, snrDb);
         const delivered = harness.of("delivered").map(({ detail }) => detail);

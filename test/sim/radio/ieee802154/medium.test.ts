@@ -3,7 +3,7 @@
  * `Harness` runs the MAC, given each link's SNR in dB and each node's MAC mode. `of(kind, node)` and `count(kind, detail)` query its log.
  * In the log, "air" has "start airtime bytes" as `detail`; `other` is the sender for "delivered" and "outcome", and the token for "ended".
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import * as phy from "../../../../sim/radio/ieee802154/standard.ts";
@@ -177,8 +177,8 @@ describe("power loss", () => {
     expect(cut.of("delivered")).toEqual([]);
   });
 
-  test("a node that goes down cancels its pending transmission, even if it restarts before that was due", () => {
-    fc.assert(
+  test("a node that goes down cancels its pending transmission, even if it restarts before that was due", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 2, max: 6000 }), fc.integer({ min: 1, max: 3000 }), (downUs, awayUs) => {
         const harness = new Harness(strongSnrDb, THREE_NODES);
         send(harness, { atUs: 1, from: 0, token: 7 });
@@ -196,9 +196,9 @@ describe("power loss", () => {
     );
   });
 
-  test("state residencies add up to the elapsed time", () => {
+  test("state residencies add up to the elapsed time", async () => {
     const call = fc.record({ at: fc.nat(300_000), node: fc.nat(3), to: fc.integer({ min: -1, max: 3 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(call, { maxLength: 60 }), (calls) => {
         const harness = new Harness(strongSnrDb, [...THREE_NODES, ALWAYS_ON]);
         for (const { at, node, to } of calls) if (to !== node) send(harness, { atUs: at, from: node, to });

@@ -1,8 +1,9 @@
 // Which nodes relay beside sleeping leaves, and which links the CCA threshold of low-power listening limits.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildRoutes } from "../../../../sim/net/routes.ts";
 import { buildWorld } from "../../../../src/run/setup/world.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 
 const SITE = `
@@ -44,16 +45,18 @@ describe("beside sleeping leaves", () => {
       return relays.every((relay) => far.some((node) => node !== relay && routes.leadsThrough(node, relay)));
     });
 
-  it("each relay serves a node that cannot poll the gateway", () => {
-    fc.assert(servesFarNodes(), { numRuns: 30 });
+  it("each relay serves a node that cannot poll the gateway", async () => {
+    await fc.assert(servesFarNodes(), { numRuns: 30 });
   });
 
-  it("that fails if all nodes relay", () => {
-    expect(fc.check(servesFarNodes("nodes.relays=[node-1]"), { numRuns: 30, endOnFailure: true }).failed).toBe(true);
+  it("that fails if all nodes relay", async () => {
+    expect(
+      (await checkProperty(servesFarNodes("nodes.relays=[node-1]"), { numRuns: 30, endOnFailure: true })).failed,
+    ).toBe(true);
   });
 
-  it("no route leads through a leaf", () => {
-    fc.assert(
+  it("no route leads through a leaf", async () => {
+    await fc.assert(
       fc.property(sites, (set) => {
         const { sensors, gateway, relays, routes } = siteOf(...set);
         return sensors.every((node) => [gateway, undefined, ...relays].includes(routes.nextHopToGateway(node)));

@@ -1,5 +1,5 @@
 /** The error model of the 2.4 GHz O-QPSK PHY of IEEE 802.15.4. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { exp, fromDecibel, toDecibel } from "../../../../models/base/maths.ts";
 import { noiseFigureDb, noiseFloorDbm } from "../../../../sim/net/air/physical-layer.ts";
@@ -29,9 +29,9 @@ describe("bit error rate", () => {
       expect(Math.abs(bitErrorRate(fromDecibel(snrDb)) - ber)).toBeLessThan(tolerance);
   });
 
-  test("is one half without a signal and falls as the signal grows", () => {
+  test("is one half without a signal and falls as the signal grows", async () => {
     expect(bitErrorRate(0)).toBeCloseTo(0.5, 12);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 3.9, noNaN: true }), (sinr) => {
         expect(bitErrorRate(sinr + 0.01)).toBeLessThan(bitErrorRate(sinr));
       }),
@@ -58,9 +58,9 @@ describe("frame error rate", () => {
     expect(1 - successByTable).toBeCloseTo(longLoss, 5);
   });
 
-  test("the success probability of a frame is the product of those of its chunks", () => {
+  test("the success probability of a frame is the product of those of its chunks", async () => {
     const ratio = fc.double({ min: 0, max: 6, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(ratio, fc.nat(500), fc.nat(500), (sinr, a, b) => {
         expect(chunkSuccess(sinr, a) * chunkSuccess(sinr, b)).toBeCloseTo(chunkSuccess(sinr, a + b), 12);
       }),
@@ -127,8 +127,8 @@ describe("noise", () => {
     expect(noiseFloorDbm(layer, -100)).toBeCloseTo(-100.4035, 3);
   });
 
-  test("at its sensitivity a receiver loses 1 % of frames of 20 bytes", () => {
-    fc.assert(
+  test("at its sensitivity a receiver loses 1 % of frames of 20 bytes", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: -110, max: -80, noNaN: true }), (sensitivity) => {
         expect(chunkSuccess(fromDecibel(sensitivity - noiseFloorDbm(layer, sensitivity)), SHORT_BITS)).toBeCloseTo(
           0.99,

@@ -2,7 +2,7 @@
  * Radio frame buffers are pooled and reused, so nothing may read a frame after its release. The tests overwrite ("poison") released
  * buffers and compare digests, the hashes of a run's events. `radioRecipe` generates random IEEE 802.15.4 networks of 2 to 6 nodes.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Protocol } from "../../../../sim/host.ts";
 import { FrameBufferPool } from "../../../../sim/net/frame-buffer-pool.ts";
@@ -60,8 +60,8 @@ const flooding = toyProtocol((host) => ({
 const PROTOCOLS: { readonly [name: string]: Protocol } = { "mqtt, QoS 1": mqtt({ qos: 1 }, "all"), flooding };
 
 describe.each(Object.entries(PROTOCOLS))("%s over radio", (_name, protocol) => {
-  it("gives the same run if released buffers are poisoned", () => {
-    fc.assert(
+  it("gives the same run if released buffers are poisoned", async () => {
+    await fc.assert(
       fc.property(radioRecipe, (recipe) => {
         const spec = radioWorldOf(recipe);
         const first = summarise(spec, protocol);
@@ -74,9 +74,9 @@ describe.each(Object.entries(PROTOCOLS))("%s over radio", (_name, protocol) => {
   });
 });
 
-describe("the comparison", () => {
+describe("the comparison", async () => {
   const spec = radioWorldOf({
-    ...fc.sample(radioRecipe, { seed: 1, numRuns: 1 })[0],
+    ...(await fc.sample(radioRecipe, { seed: 1, numRuns: 1 }))[0],
     positions: [
       { x: 30, y: 0 },
       { x: 0, y: 30 },
@@ -122,8 +122,8 @@ const anySteps = fc.array(
 );
 
 describe("FrameQueue", () => {
-  it("never hands out a buffer that is queued or that it does not own", () => {
-    fc.assert(
+  it("never hands out a buffer that is queued or that it does not own", async () => {
+    await fc.assert(
       fc.property(anySteps, (steps) => {
         const queue = new FrameQueue(Uint16Array.of(4, 4, 4));
         const queued: Uint8Array[][] = [[], [], []];

@@ -1,5 +1,5 @@
 /** `restRadio` turns off the receiver of always-on and LPL nodes; elsewhere the run warns, as it does of an ignored `drivesRadio`. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { nrf52840 } from "../../../../models/board/nrf52-boards.ts";
 import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -56,7 +56,7 @@ describe.each([ALWAYS_ON, LPL])("a resting $kind node", (policy) => {
   });
 });
 
-it("whenever nodes rest or resume, every frame ends, and each radio settles in the state last asked for", () => {
+it("whenever nodes rest or resume, every frame ends, and each radio settles in the state last asked for", async () => {
   const node = fc.integer({ min: 0, max: 3 });
   const action = fc.record({
     atUs: fc.nat(30).map((n) => n * 977),
@@ -65,7 +65,7 @@ it("whenever nodes rest or resume, every frame ends, and each radio settles in t
     isResting: fc.option(fc.boolean(), { freq: 2 }),
   });
   const policies = fc.array(fc.constantFrom(ALWAYS_ON, LPL), { minLength: 4, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(policies, fc.array(action, { minLength: 10, maxLength: 30 }), (policies, actions) => {
       const harness = new Harness((from, to) => [30, 12, -2][Math.abs(from - to) - 1], policies);
       const { medium } = harness;

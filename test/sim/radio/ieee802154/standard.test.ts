@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import * as phy from "../../../../sim/radio/ieee802154/standard.ts";
 
@@ -15,8 +15,8 @@ test("airtime matches the published values", () => {
   for (const [bytes, us] of published) expect(phy.airtimeUs(bytes)).toBe(us);
 });
 
-test("airtime is the bits on air at 250 kbit/s and grows by 32 µs a byte", () => {
-  fc.assert(
+test("airtime is the bits on air at 250 kbit/s and grows by 32 µs a byte", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 126 }), (bytes) => {
       expect(phy.airtimeUs(bytes)).toBe((phy.PHY_OVERHEAD_BYTES + bytes) * 8 * phy.BIT_US);
       expect(phy.airtimeUs(bytes + 1) - phy.airtimeUs(bytes)).toBe(32);

@@ -3,7 +3,7 @@
  * A sender repeats its frame (a strobe) only for a guard time around the expected check, or for a whole interval without a guard time.
  * `Harness` runs the MAC with node 0 as the sender. It logs each strobe as "copies", with the number of copies less one as `other`.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type ListeningPolicy, WakeSchedule } from "../../../../sim/radio/ieee802154/wake-schedule.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
@@ -30,8 +30,8 @@ const scheduleWithDrift = (driftPpm: number): WakeSchedule =>
   new WakeSchedule([STEERED, ALWAYS_ON], radioKeys("steered", 2).listeningPhase, () => driftPpm);
 
 describe("steered channel checks", () => {
-  test("are one local-clock interval apart, at whole microseconds, and all queries agree", () => {
-    fc.assert(
+  test("are one local-clock interval apart, at whole microseconds, and all queries agree", async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: -500, max: 500, noNaN: true }),
         fc.double({ min: 0, max: 1e9, noNaN: true }),

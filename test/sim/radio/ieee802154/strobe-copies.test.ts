@@ -3,7 +3,7 @@
  * Under low-power listening (LPL), a sender repeats its frame (a strobe) until the receivers wake. `isTaken` injects frame losses.
  * `Harness` runs the MAC, given the SNR of each link in dB and the MAC mode of each node; `of(kind, node)` queries its event log.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Kernel } from "../../../../sim/kernel/kernel.ts";
 import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -120,11 +120,11 @@ describe("a broadcast", () => {
     expect(harness.run(RUN_US).of("delivered", 1)).toMatchObject([{ atUs: atUs + PERIOD_US }]);
   });
 
-  test("arrives at most once, at the end of a copy, and leaves no radio on, under outages and any order of ties", () => {
+  test("arrives at most once, at the end of a copy, and leaves no radio on, under outages and any order of ties", async () => {
     const node = fc.nat(5);
     const outage = fc.record({ node, atUs: fc.integer({ min: 110_000, max: 150_000 }), forUs: fc.nat(5000) });
     let delivered = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.uniqueArray(node, { minLength: 1 }),
         fc.uniqueArray(outage, { selector: ({ node }) => node }),
@@ -160,10 +160,10 @@ describe("a broadcast", () => {
   });
 });
 
-test("a schedule yields each receiver at its first copy and at each retry, and no empty copy", () => {
+test("a schedule yields each receiver at its first copy and at each retry, and no empty copy", async () => {
   const schedule = new CopySchedule(20);
   const taken = new Int32Array(20);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.record({ first: fc.nat(12), retries: fc.nat(3) }), { maxLength: 20 }), (receivers) => {
       schedule.clear();
       for (const [receiver, { first }] of receivers.entries()) schedule.add(receiver, first);

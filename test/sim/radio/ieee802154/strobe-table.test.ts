@@ -1,5 +1,5 @@
 /** A strobe is the train of copies of a frame that wakes a low-power listener. `hold` pauses it, and `release` resumes it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
 import { TURNAROUND_US } from "../../../../sim/radio/ieee802154/standard.ts";
@@ -15,9 +15,9 @@ const strobe = fc.record({
   heldForUs: fc.nat(20_000),
 });
 
-test("StrobeTable counts only the copies sent outside pauses, over consecutive strobes", () => {
+test("StrobeTable counts only the copies sent outside pauses, over consecutive strobes", async () => {
   let skipped = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(strobe, { minLength: 1, maxLength: 4 }), (strobes) => {
       const clock = { nowUs: 1000 };
       const table = new StrobeTable(2, clock);

@@ -3,7 +3,7 @@
  * A strobe repeats a frame until its receiver wakes; the log's "copies" entry marks its end.
  * `Harness` runs the MAC, given the SNR of each link in dB and the MAC mode of each node; `of(kind, node)` queries its event log.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ListenTimeAccount } from "../../../../sim/radio/ieee802154/listen-time-account.ts";
 import { COPY_GAP_US } from "../../../../sim/radio/ieee802154/lpl-timing.ts";
@@ -167,8 +167,8 @@ describe("radio-on time", () => {
   const RUN_US = 3_000_000;
   const call = fc.record({ at: fc.nat(2_500_000), node: fc.nat(4), to: fc.integer({ min: -1, max: 4 }) });
 
-  test("never exceeds a node's uptime, whatever the node overhears", () => {
-    fc.assert(
+  test("never exceeds a node's uptime, whatever the node overhears", async () => {
+    await fc.assert(
       fc.property(
         fc.array(call, { maxLength: 60 }),
         fc.constantFrom(10_000, 11_000, 125_000),

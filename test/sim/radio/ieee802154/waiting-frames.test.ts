@@ -3,7 +3,7 @@
  * A strobe repeats a frame until its receiver wakes; the log's "copies" entry marks its end.
  * `Harness` runs the MAC, given the SNR of each link in dB and the MAC mode of each node; `of(kind, node)` queries its event log.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Mac } from "../../../../sim/radio/ieee802154/mac.ts";
 import { ALWAYS_ON, copiesOf, Harness, SILENT, send } from "./harness.ts";
@@ -110,7 +110,7 @@ describe("frames for several neighbours", () => {
     }
   });
 
-  test("arrive at most once and in order for each neighbour, whatever is sent to others", () => {
+  test("arrive at most once and in order for each neighbour, whatever is sent to others", async () => {
     const policies = [ALWAYS_ON, LPL, LPL, ALWAYS_ON, LPL];
     const call = fc.record({ at: fc.nat(2_000_000), node: fc.nat(4), to: fc.nat(4) });
     const inOrder = (snrDb: () => number, calls: readonly { at: number; node: number; to: number }[]): boolean => {
@@ -127,12 +127,12 @@ describe("frames for several neighbours", () => {
       });
     };
     const calls = fc.array(call, { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(calls, (all) => inOrder(strongSnrDb, all)),
       { numRuns: 60 },
     );
     // At 2 dB frames and acknowledgements get lost, and are repeated.
-    fc.assert(
+    await fc.assert(
       fc.property(calls, (all) => inOrder(() => 2, all)),
       { numRuns: 60 },
     );

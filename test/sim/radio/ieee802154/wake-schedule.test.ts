@@ -3,7 +3,7 @@
  * A strobe repeats a frame until its receiver wakes; the log's "copies" entry marks its end.
  * `Harness` runs the MAC, given the SNR of each link in dB and the MAC mode of each node; `of(kind, node)` queries its event log.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { telosb } from "../../../../models/board/telosb.ts";
 import { TO_ALL } from "../../../../sim/net/air/channel-types.ts";
@@ -37,9 +37,9 @@ const COPY_PERIOD_US = 2544;
 const strongSnrDb = (): number => 20;
 
 describe("LPL wake-ups", () => {
-  test("occur once per interval at a fixed phase, and next and last wake-up times agree", () => {
+  test("occur once per interval at a fixed phase, and next and last wake-up times agree", async () => {
     const schedule = new WakeSchedule([LPL], radioKeys("w", 1).listeningPhase);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1e9), (atUs) => {
         const next = schedule.nextWakeUs(0, atUs);
         expect(next).toBeGreaterThanOrEqual(atUs);
@@ -175,10 +175,10 @@ describe("strobing to sleeping receivers", () => {
     expect(deliveries({ diesAtUs: 8000 })).toEqual([]);
   });
 
-  test("every send completes and the radios return to sampling, for any traffic", () => {
+  test("every send completes and the radios return to sampling, for any traffic", async () => {
     const policies = [LPL, LPL, LPL, ALWAYS_ON];
     const call = fc.record({ at: fc.nat(3_000_000), node: fc.nat(3), to: fc.integer({ min: -1, max: 3 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(call, { maxLength: 20 }), (calls) => {
         const harness = new Harness(strongSnrDb, policies);
         const sent = calls.filter(({ node, to }) => to !== node);

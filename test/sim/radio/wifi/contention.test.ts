@@ -1,7 +1,8 @@
 /** Laws of DCF contention (IEEE Std 802.11-2016, 10.3), checked on the frames of random networks. Each has a faulty MAC that breaks it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { uniformBelow } from "../../../../models/base/random.ts";
+import { checkProperty } from "../../../support/properties.ts";
 import { ACCESS_POINT, type NetworkOptions, runNetwork } from "./network.ts";
 
 const SIFS_US = 10;
@@ -31,8 +32,8 @@ function law<T extends NetworkOptions>(title: string, networks: fc.Arbitrary<T>,
     fc.property(networks, (options) => holds(runNetwork({ frames: FRAMES, ...options, sabotage }), options));
   describe(title, () => {
     it("holds", () => fc.assert(check(), { numRuns: 60 }));
-    it.each(Object.keys(faults))("is broken by a MAC that %s", (name) => {
-      const { failed, errorInstance } = fc.check(check(faults[name]), { numRuns: 60, endOnFailure: true });
+    it.each(Object.keys(faults))("is broken by a MAC that %s", async (name) => {
+      const { failed, errorInstance } = await checkProperty(check(faults[name]), { numRuns: 60, endOnFailure: true });
       expect(failed).toBe(true);
       // The law fails, not the MAC.
       expect(errorInstance).not.toBeInstanceOf(TypeError);

@@ -18,7 +18,7 @@ export async function readUpload(
 ): Promise<UploadedText> {
   const signature = new Uint8Array(await content.slice(0, SIGNATURE_BYTES).arrayBuffer());
   if (packedKind(signature) === undefined) return { name, text: await decodeUpload({ content }) };
-  for (let part = knownPart; ; ) {
+  for (let part = knownPart; ;) {
     const unpacked = (await fetchResponse(engine, { kind: "unpack", file: { name, content, part } }, "unpacked"))!;
     const fullName = part === undefined ? name : `${name}#${part}`;
     if ("content" in unpacked) return { name: fullName, text: await decodeUpload(unpacked) };

@@ -64,7 +64,7 @@ async function readLimited(stream: ReadableStream<Uint8Array>): Promise<string |
   const decoder = new TextDecoder("utf-8", { fatal: true });
   const reader = stream.getReader();
   let text = "";
-  for (let length = 0; ; ) {
+  for (let length = 0; ;) {
     const { done, value } = await reader.read();
     if (done) return text + decoder.decode();
     length += value.length;

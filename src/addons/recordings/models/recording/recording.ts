@@ -179,7 +179,7 @@ class TimeNormalizer {
     let lastUs = Number.NEGATIVE_INFINITY;
     for (let k = 0, end = 0; k < timesUs.length; k = end) {
       const stampUs = timesUs[k];
-      for (end = k + 1; timesUs[end] === stampUs; ) end++;
+      for (end = k + 1; timesUs[end] === stampUs;) end++;
       const nextUs = stampUs - this.#originUs;
       const isLate = nextUs <= lastUs;
       if (nextUs < rawUs) this.backwards += end - k;

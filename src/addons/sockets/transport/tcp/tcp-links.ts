@@ -92,7 +92,7 @@ class PeerConnection {
     this.#handshakeTimer = setTimeout(() => this.#reject("stranger"), INTRODUCTION_TIMEOUT_MS);
     socket.setNoDelay(true);
     socket.setKeepAlive(true);
-    socket.on("data", (bytes) => this.#onData(bytes));
+    socket.on("data", (bytes: Buffer) => this.#onData(bytes));
     // Handled by the "close" event that follows.
     socket.on("error", () => {});
     socket.on("close", () => {

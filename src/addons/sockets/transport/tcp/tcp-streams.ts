@@ -118,7 +118,7 @@ export class TcpStreams {
     this.#sockets.set(stream, socket);
     let reason: StreamClosure = "closed";
     socket.setNoDelay(true);
-    socket.on("data", (bytes) => {
+    socket.on("data", (bytes: Buffer) => {
       if (!this.#sockets.has(stream)) return;
       this.bytesReceived += bytes.length;
       this.#callbacks.onStreamData(stream, bytes);

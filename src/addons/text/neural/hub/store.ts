@@ -106,7 +106,7 @@ async function writeFrom(
   try {
     let position = startBytes;
     for await (const chunk of chunks) {
-      for (let done = 0; done < chunk.length; )
+      for (let done = 0; done < chunk.length;)
         done += (await handle.write(chunk, done, chunk.length - done, position + done)).bytesWritten;
       position += chunk.length;
     }

@@ -130,7 +130,7 @@ interface Bounds {
 export function instrument(bytes: Uint8Array, imports: number): Uint8Array {
   const needed = [TYPE, FUNCTION, MEMORY, GLOBAL, EXPORT, CODE];
   const sections = new Map(needed.map((id) => [id, new Reader(Uint8Array.of(0))]));
-  for (const file = new Reader(bytes.subarray(8)); file.at < file.bytes.length; ) {
+  for (const file = new Reader(bytes.subarray(8)); file.at < file.bytes.length;) {
     const id = file.integer();
     const content = file.take(file.integer());
     if (!SECTIONS.includes(id)) throw new Error(`section ${id} is not supported`);
@@ -196,7 +196,7 @@ const readLocals = (body: Reader) => body.vector(() => [body.integer(), body.int
 /** Whether a function reads the size of the memory, as `malloc` does. */
 function readsMemorySize(bytes: Uint8Array): boolean {
   const body = new Reader(bytes);
-  for (readLocals(body); body.at < bytes.length; ) {
+  for (readLocals(body); body.at < bytes.length;) {
     const [op] = body.instruction();
     if (op === SIZE || op === GROW) return true;
   }

@@ -46,7 +46,7 @@ export function reaches(from: Address, local: string | undefined): boolean {
  */
 export function portOf(given: unknown, taken?: ReadonlyMap<number, unknown>): number {
   let port = Number(given ?? 0);
-  if (port === 0 && taken !== undefined) for (port = FIRST_EPHEMERAL_PORT; taken.has(port); ) port++;
+  if (port === 0 && taken !== undefined) for (port = FIRST_EPHEMERAL_PORT; taken.has(port);) port++;
   if (Number.isInteger(port) && port > 0 && port < PORT_COUNT) return port;
   const hint = typeof given === "string" && Number.isNaN(port) ? "; a Unix socket is not simulated" : "";
   const message = `A port is from 1 to 65535, not ${given}${hint}`;

@@ -30,7 +30,7 @@ async function pageWithFilm(): Promise<string> {
 
 /** An element's bounding box once the layout is stable across frames. The animation grows while it loads. */
 async function restingBox(locator: Locator) {
-  for (let before = ""; ; ) {
+  for (let before = ""; ;) {
     const box = await locator.boundingBox();
     if (box !== null && JSON.stringify(box) === before) return box;
     before = JSON.stringify(box);

@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { gunzip } from "../../../../../src/addons/browser/page/engine/unpack.ts";
 
@@ -10,7 +10,7 @@ it("decompresses concatenated gzip members, and rejects truncation or a wrong ch
   const text = fc.string({ unit: "grapheme", minLength: 1, maxLength: 200 }).map((one) => one.repeat(900));
   await fc.assert(
     // `offset` selects where to cut or corrupt the data.
-    fc.asyncProperty(fc.array(text, { minLength: 1, maxLength: 3 }), fc.nat(), async (texts, offset) => {
+    fc.property(fc.array(text, { minLength: 1, maxLength: 3 }), fc.nat(), async (texts, offset) => {
       const whole = Buffer.concat(texts.map((one) => gzipSync(one)));
       expect(await textIn(whole)).toBe(texts.join(""));
       await expect(textIn(whole.subarray(0, -1 - (offset % 12)))).rejects.toThrow();

@@ -1,6 +1,6 @@
 /** Real hidden states have outliers: the first token of SmolLM2 reaches over 10,000 times the median magnitude. */
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { blockI8, blockQ4 } from "../../../../../sim/protocol/resonance/v-frames/block-scales.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
@@ -20,6 +20,7 @@ import {
   splitState,
 } from "../../../../../src/addons/language-models/protocol/latent/latent-state.ts";
 import { relativeError } from "../../../../../src/addons/language-models/protocol/latent/quantisation.ts";
+import { checkProperty } from "../../../../support/properties.ts";
 
 type Kind = "think" | "cache";
 type Codec = (values: Float32Array, kind: Kind, frameBytes: number) => Float32Array;
@@ -72,16 +73,16 @@ describe.each([
       },
     );
 
-  it("confines outliers of 10,000 times the median to their blocks, at any length", () => {
-    fc.assert(confinesOutliers(streamed), { numRuns: 60 });
+  it("confines outliers of 10,000 times the median to their blocks, at any length", async () => {
+    await fc.assert(confinesOutliers(streamed), { numRuns: 60 });
   });
 
-  it("would fail that with one scale for the state", () => {
+  it("would fail that with one scale for the state", async () => {
     const oneScale: Codec = (values) => {
       const step = largestOf(values) / stepsMax || 1;
       return values.map((value) => Math.round(value / step) * step);
     };
-    expect(fc.check(confinesOutliers(oneScale), { endOnFailure: true }).failed).toBe(true);
+    expect((await checkProperty(confinesOutliers(oneScale), { endOnFailure: true })).failed).toBe(true);
   });
 
   it.each([65_504, 2 ** -24, 0])("carries %d in a cache of three values", (value) => {

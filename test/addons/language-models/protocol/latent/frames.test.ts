@@ -2,7 +2,7 @@
  * The latent-stream protocol sends a model's hidden state as a stream of frames. In a `Pair`, a sensor node sends one state per `sample()`
  * to the gateway. By default a state has 4 tokens of 512 float16 values. Stream 0 carries the handshake; `seal` turns on encryption.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame, readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { Pair, protocolOf, SETTINGS } from "./pair.ts";
@@ -13,7 +13,7 @@ const isData = (frame: Uint8Array) => readHeader(frame).streamId !== 0;
 const deliveryCount = ({ hosts }: Pair) => hosts[GATEWAY].deliveries.length;
 
 describe("frames", () => {
-  it("never exceed the maximum frame size, for any settings", () => {
+  it("never exceed the maximum frame size, for any settings", async () => {
     const anySettings = fc.record({
       frame: fc.integer({ min: 640, max: 3000 }),
       tokens: fc.integer({ min: 1, max: 20 }),
@@ -22,7 +22,7 @@ describe("frames", () => {
       compress: fc.boolean(),
       state: fc.constantFrom("think" as const, "cache" as const),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(anySettings, (settings) => {
         const pair = new Pair(protocolOf(settings));
         pair.sample();

@@ -3,7 +3,7 @@
  * `sample()` to the gateway, as a stream of frames (HEAD, data, TAIL). `run(n)` processes n events, and `seal` turns on encryption.
  * `count(name)` reads a node's counter: "agreed" counts handshakes, and "incomplete" abandoned streams.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../../../sim/host.ts";
 import { readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
@@ -248,8 +248,8 @@ describe("a session", () => {
     expect(pair.hosts[GATEWAY].count("duplicate")).toBeGreaterThan(0);
   });
 
-  it("continues after a restore from a snapshot, including its nonces", () => {
-    fc.assert(
+  it("continues after a restore from a snapshot, including its nonces", async () => {
+    await fc.assert(
       fc.property(fc.nat(60), fc.constantFrom(GATEWAY, SENSOR), (eventsBeforeRestart, restarted) => {
         const protocol = protocolOf({ seal: true });
         const pair = new Pair(protocol);

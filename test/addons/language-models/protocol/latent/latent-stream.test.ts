@@ -4,7 +4,7 @@
  * `run(n)` processes n events, and `seal` turns on encryption. The counter "agreed" counts handshakes, and "incomplete" abandoned streams.
  */
 import { crc32 } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readHeader } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { latentStream } from "../../../../../src/addons/language-models/protocol/latent/latent-stream.ts";
@@ -47,8 +47,8 @@ const withByte = (frame: Uint8Array, at: number, value: number) => {
 };
 
 describe("states", () => {
-  it("are delivered exactly once despite loss, duplication, reordering and a restore from a snapshot", () => {
-    fc.assert(
+  it("are delivered exactly once despite loss, duplication, reordering and a restore from a snapshot", async () => {
+    await fc.assert(
       fc.property(
         impairmentLists,
         anySettings,
@@ -225,8 +225,8 @@ describe("a session", () => {
     expect(sealed.hosts[SENSOR].count("malformed")).toBe(answers.length);
   });
 
-  it("never encrypts two different frames with the same nonce", () => {
-    fc.assert(
+  it("never encrypts two different frames with the same nonce", async () => {
+    await fc.assert(
       fc.property(impairmentLists, anySettings, fc.nat(80), (impairments, settings, eventsBeforeRestart) => {
         const pair = new Pair(protocolOf({ ...settings, transport: "udp", seal: true, attempts: 16 }), impairments);
         for (let n = 0; n < 3; n++) pair.sample();
@@ -248,12 +248,12 @@ describe("a session", () => {
     );
   });
 
-  it("survives corrupted and truncated frames without duplicate deliveries", () => {
+  it("survives corrupted and truncated frames without duplicate deliveries", async () => {
     const [frameIndex, offset, byteValue, receiver] = [fc.nat(60), fc.nat(300), fc.nat(255), fc.nat(1)];
     const corruption = fc
       .tuple(frameIndex, offset, byteValue, receiver)
       .map(([index, at, value, to]) => ({ index, at, value, to: to as 0 | 1 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(corruption, { maxLength: 30 }), (corruptions) => {
         const pair = exchange();
         const frames = [...pair.transmitted];

@@ -123,7 +123,7 @@ export class Pair {
   }
 
   #collect(): void {
-    for (let hasNewFrames = true; hasNewFrames; ) {
+    for (let hasNewFrames = true; hasNewFrames;) {
       hasNewFrames = false;
       for (const from of [0, 1] as const)
         for (const { frame, token } of this.hosts[from].sent.slice(this.#taken[from])) {

@@ -2,7 +2,7 @@
  * A model's hidden state is sent with 16 ("f16"), 8 ("i8") or 4 ("q4") bits per element. The tests cover the rounding error, the bytes
  * saved, and the adaptive choice of precision, whose `level` is an index into PRECISIONS.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
@@ -46,8 +46,8 @@ function roundTrip(f16Bytes: Uint8Array, kind: "think" | "cache", precision: Pre
 }
 
 describe("elements", () => {
-  it("are exact in float16 and within half a quantisation step otherwise, and no frame is too long", () => {
-    fc.assert(
+  it("are exact in float16 and within half a quantisation step otherwise, and no frame is too long", async () => {
+    await fc.assert(
       fc.property(elements, kinds, (values, kind) => {
         const original = encodeFloat16(values);
         const largest = values.reduce((most, value) => Math.max(most, Math.abs(value)), 0);

@@ -1,7 +1,7 @@
 /**
  * A stream's control frames carry JSON documents: HEAD opens the stream, TAIL ends it, "fec" carries parity, and ACK and NACK answer it.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { JsonObject } from "../../../../../sim/protocol/resonance/v-frames/json-slice.ts";
 import { byteSlice } from "../../../../../sim/protocol/resonance/v-frames/tensor.ts";
@@ -59,8 +59,8 @@ const controls: fc.Arbitrary<{ control: StreamControl; document: JsonObject; sha
 );
 
 describe("a control frame's document", () => {
-  it("survives a round trip", () => {
-    fc.assert(
+  it("survives a round trip", async () => {
+    await fc.assert(
       fc.property(controls, ({ control, document, shard }) => {
         const decoded = readControl(viaJson(document), shard === undefined ? [] : [byteSlice(shard)]);
         expect(decoded).toEqual(control);
@@ -69,10 +69,10 @@ describe("a control frame's document", () => {
     );
   });
 
-  it("with arbitrary fields is parsed, ignored or rejected with a StreamError", () => {
+  it("with arbitrary fields is parsed, ignored or rejected with a StreamError", async () => {
     const fields = ["total_len", "frames", "xxh3_64", "md5", "direction", "first", "count", "index", "missing"];
     const methods = fc.constantFrom("head", "tail", "fec", "nack", "ack", "ping", 7);
-    fc.assert(
+    await fc.assert(
       fc.property(
         controls,
         methods,

@@ -2,7 +2,7 @@
  * A `StreamLink` reassembles streams from encoded frames ("wires"). For any sequence of frames, it must throw only its own error types
  * and stay within its memory limits. The generators favour small numbers, so that frames often refer to the same stream and position.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
@@ -78,8 +78,8 @@ function findViolation(link: Receiving & Pick<StreamLink, "streamIds" | "receive
   return undefined;
 }
 
-it("a link throws only FrameError or StreamError, and respects its limits, for any frames", () => {
-  fc.assert(
+it("a link throws only FrameError or StreamError, and respects its limits, for any frames", async () => {
+  await fc.assert(
     fc.property(arrivals, (wires) => {
       expect(findViolation(new StreamLink(limits), wires)).toBeUndefined();
     }),
@@ -87,7 +87,7 @@ it("a link throws only FrameError or StreamError, and respects its limits, for a
   );
 });
 
-it("the check detects a link without limits, and one that throws other errors", () => {
+it("the check detects a link without limits, and one that throws other errors", async () => {
   const unlimited = (wires: readonly Uint8Array[]) => findViolation(new StreamLink(), wires);
   const throwing = (wires: readonly Uint8Array[]) => {
     const link = new StreamLink(limits);
@@ -97,7 +97,7 @@ it("the check detects a link without limits, and one that throws other errors", 
     };
     return findViolation({ receive, streamIds: [], receiver: () => undefined }, wires);
   };
-  const samples = fc.sample(arrivals, 300);
+  const samples = await fc.sample(arrivals, 300);
   expect(samples.some((wires) => unlimited(wires) !== undefined)).toBe(true);
   expect(samples.some((wires) => throwing(wires) !== undefined)).toBe(true);
 });

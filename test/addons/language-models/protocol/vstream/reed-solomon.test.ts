@@ -1,5 +1,5 @@
 /** The erasure code that protects streams: any k of a block's k data shards and its parity shards restore the data. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   addScaled,
@@ -74,9 +74,9 @@ describe("parity", () => {
     }
   });
 
-  it("recovers erasures in a large code, but not from a corrupted shard", () => {
+  it("recovers erasures in a large code, but not from a corrupted shard", async () => {
     const losses = fc.uniqueArray(fc.nat(199), { minLength: 1, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(losses, fc.nat(36), (indices, firstParity) => {
         const data = Array.from({ length: 200 }, (_, i) => Uint8Array.from({ length: 9 }, (_, n) => i * n + (i >>> n)));
         const parity = parityShards(data, 56);

@@ -2,7 +2,7 @@
  * Sending and reassembling one stream. The default stream has 1000 bytes in 12 frames: HEAD (0), ten of data (1 to 10) and TAIL (11). A
  * "wire" is an encoded frame. The two top bits of a sequence number select its counter: 0 stream, 1 parity, 2 heartbeat.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { missingRanges } from "../../../../../sim/protocol/resonance/ranges.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
@@ -72,9 +72,9 @@ describe("a stream", () => {
     expect(states.frames().map(({ slices }) => slices[0].shape)).toEqual([[1], [2]]);
   });
 
-  it("is reassembled in any order and reports exactly the missing frames, also across a snapshot", () => {
+  it("is reassembled in any order and reports exactly the missing frames, also across a snapshot", async () => {
     const wires = encodeStream();
-    fc.assert(
+    await fc.assert(
       fc.property(arrivals(wires.length), fc.nat(40), (order, snapshotAt) => {
         let receiver = new StreamReceiver();
         const arriving = order.map((i) => wires[i]);
@@ -96,9 +96,9 @@ describe("a stream", () => {
     );
   });
 
-  it("is completed by retransmitting only the missing frames", () => {
+  it("is completed by retransmitting only the missing frames", async () => {
     const seq = fc.uniqueArray(fc.nat(11), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(seq, fc.boolean(), (lost, isRestored) => {
         let sender = new StreamSender(messagesOf(bytes), options);
         const receiver = new StreamReceiver();
@@ -248,11 +248,11 @@ describe("a receiver", () => {
 describe("parity", () => {
   const parity = { data: 4, parity: 2 };
 
-  it("recovers as many lost frames per block as there are parity frames, without feedback", () => {
+  it("recovers as many lost frames per block as there are parity frames, without feedback", async () => {
     const wires = encodeStream({ parity });
     // Three blocks, each of four stream frames followed by two parity frames.
     expect(wires).toHaveLength(12 + 6);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(17), { maxLength: 8 }), fc.boolean(), (lost, isForwards) => {
         const receiver = new StreamReceiver();
         const arrived = wires.filter((_, i) => !lost.includes(i));

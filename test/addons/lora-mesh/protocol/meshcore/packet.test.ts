@@ -1,5 +1,5 @@
 /** MeshCore's packet format: a header byte, the path's length, the path (one byte per repeater), and the payload. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   decodeAck,
@@ -45,8 +45,8 @@ function roundTrip(type: number, payload: Uint8Array): MeshCorePacket {
 }
 
 describe("a packet", () => {
-  it("round-trips, and changes only its path when the path is replaced", () => {
-    fc.assert(
+  it("round-trips, and changes only its path when the path is replaced", async () => {
+    await fc.assert(
       fc.property(draft, paths, (fields, path) => {
         const packet = decodePacket(encodePacket(fields))!;
         expect(packet).toMatchObject(fields);
@@ -56,8 +56,8 @@ describe("a packet", () => {
     );
   });
 
-  it("rejects malformed input without throwing on decode, and an over-long path on encode", () => {
-    assertProperty(
+  it("rejects malformed input without throwing on decode, and an over-long path on encode", async () => {
+    await assertProperty(
       ["the bytes decode", "the bytes are refused", "the payload decodes"],
       fc.property(damagedOrGarbage(frames, 300), (bytes) => {
         const packet = decodePacket(bytes);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs/minimal.js";
 import { describe, expect, it } from "vitest";
 import {
@@ -27,8 +27,8 @@ const draft = fc.record({
 });
 
 describe("a packet", () => {
-  it("round-trips, with 22 or 23 bytes of overhead", () => {
-    fc.assert(
+  it("round-trips, with 22 or 23 bytes of overhead", async () => {
+    await fc.assert(
       fc.property(draft, (fields) => {
         const frame = encodePacket(fields);
         expect(decodePacket(frame)).toMatchObject(fields);
@@ -48,8 +48,8 @@ describe("a packet", () => {
     expect(() => relayedCopy({ ...packet, hopLimit: 0 })).toThrow(RangeError);
   });
 
-  it("is decoded as undefined from malformed input, without throwing", () => {
-    assertProperty(
+  it("is decoded as undefined from malformed input, without throwing", async () => {
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(draft.map(encodePacket), 300), (bytes) => {
         const packet = decodePacket(bytes);
@@ -72,9 +72,9 @@ describe("a reading", () => {
     expect([...encodeReading(reading)]).toEqual([...telemetry.finish()]);
   });
 
-  it("is decoded as undefined from zeros, NaN or a truncated payload, and damaged bytes cause no exception", () => {
+  it("is decoded as undefined from zeros, NaN or a truncated payload, and damaged bytes cause no exception", async () => {
     const readings = fc.record({ timeS: number, value: fc.float() }).map(encodeReading);
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(readings, 40), (bytes) => {
         const reading = decodeReading(bytes);

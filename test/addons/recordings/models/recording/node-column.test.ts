@@ -1,6 +1,6 @@
 // A CSV sensor warns if an unconfigured column seems to identify nodes. `named(column, n)` is that warning's fields, for n nodes.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { codesOf, valuesOf } from "../../../../support/diagnostics.ts";
 import { csvSensor, minutely } from "../sensor/support.ts";
@@ -54,9 +54,9 @@ describe("a likely node column that is not configured", () => {
     expect(likelyNodeColumn(["timestamp,value,state", ...unrelated])).toBeUndefined();
   });
 
-  it("does not affect the duration, the period or the range of the first tenth of the samples", () => {
+  it("does not affect the duration, the period or the range of the first tenth of the samples", async () => {
     const rows = fc.array(fc.tuple(fc.nat(50), fc.constantFrom("a", "b")), { minLength: 3, maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(rows, (drawn) => {
         const timed = drawn.map(([late, node], k) => [60 * k + late, k, node] as const);
         const with_ = ["timestamp,value,node", ...timed.map((row) => row.join(","))].join("\n");

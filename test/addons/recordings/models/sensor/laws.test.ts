@@ -1,7 +1,7 @@
 // `obeysSensorLaws` checks that any block of samples reads the same, times increase within the run, `countBefore` is exact, labels agree
 // with the anomaly windows, and rebuilding gives the same series. Its `points` are the blocks to read, as fractions of the series.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../models/base/random.ts";
 import type { SensorSeries } from "../../../../../models/sensor/sensor.ts";
@@ -24,7 +24,7 @@ const points = fc.array(
 );
 
 describe("sensor series", () => {
-  it("from files obey the laws when rotated, split by node, sped up and truncated", () => {
+  it("from files obey the laws when rotated, split by node, sped up and truncated", async () => {
     // A row is [time step in s, value, node]; a window is [start, length] in s.
     const rows = fc.array(fc.tuple(fc.integer({ min: -50, max: 400 }), fc.integer({ min: -9, max: 9 }), fc.nat(2)), {
       minLength: 8,
@@ -39,7 +39,7 @@ describe("sensor series", () => {
       phase: fc.double({ min: 0, max: 0.999, noNaN: true }),
       part: fc.constantFrom(0, 0.3, 1, 1.5),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(rows, windows, use, points, (rows, windows, use, points) => {
         let at = 10_000;
         const lines = rows.map(([step, value, node]) => {

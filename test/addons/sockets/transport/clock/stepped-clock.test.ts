@@ -1,13 +1,13 @@
 /** A clock in virtual time that advances only by `stepTo`. `runUs` is the time since the start, and `nextUs` when a timer is next due. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { StepError, SteppedClock } from "../../../../../src/addons/sockets/transport/clock/stepped-clock.ts";
 
 const clockOf = (driftPpm = 0) => new SteppedClock({ epochMs: 1000, driftPpm });
 
 describe("a stepped clock", () => {
-  it("fires each timer at its due time, and simultaneous timers in scheduling order", () => {
-    fc.assert(
+  it("fires each timer at its due time, and simultaneous timers in scheduling order", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(50)), fc.array(fc.nat(60)), (instants, steps) => {
         const clock = clockOf();
         const fired: (readonly [number, number])[] = [];

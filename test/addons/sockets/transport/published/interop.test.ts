@@ -9,7 +9,7 @@
  */
 import { createSocket, type Socket as UdpSocket } from "node:dgram";
 import { connect, createServer, type Server } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, describe, expect, it } from "vitest";
 import { encodeEvent } from "../../../../../sim/protocol/resonance/semantic-event.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
@@ -197,8 +197,8 @@ describe("arbitrary input from a reference program", () => {
     { requiredKeys: ["method"] },
   );
 
-  it("is parsed or ignored without an exception", () => {
-    fc.assert(
+  it("is parsed or ignored without an exception", async () => {
+    await fc.assert(
       fc.property(documents, fc.nat(0xffff_ffff), (document, streamId) => {
         const message = sync(document as JsonObject);
         const datagram = encodeFrame({ ...message, streamId, frameSeq: 0n, spaceHash32: 7, modality: 0 });
@@ -208,7 +208,7 @@ describe("arbitrary input from a reference program", () => {
         parseHandshakeReply(datagram, outlet, "node-2");
       }),
     );
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(fc.constant(EVENT.subarray(4)), 60), (message) => {
         const state = parsePointState(message);
@@ -217,7 +217,7 @@ describe("arbitrary input from a reference program", () => {
       }),
     );
     const frames = [THINK, PING, CAPABILITY, CRITIQUE];
-    fc.assert(
+    await fc.assert(
       fc.property(damagedOrGarbage(fc.constantFrom(...frames), 60), (datagram) => {
         // Some changes leave a frame as it was.
         fc.pre(!frames.some((frame) => frame.equals(datagram)));

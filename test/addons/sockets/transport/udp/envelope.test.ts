@@ -3,7 +3,7 @@
  * the network (`space`).
  */
 import { crc32 } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
@@ -30,37 +30,37 @@ function faultOf(act: () => unknown): string | undefined {
 }
 
 describe("a frame in a datagram", () => {
-  it("survives a round trip", () => {
-    fc.assert(
+  it("survives a round trip", async () => {
+    await fc.assert(
       fc.property(envelopes, (envelope) => {
         expect(decodeEnvelope(encodeEnvelope(envelope))).toEqual(envelope);
       }),
     );
   });
 
-  it("is rejected with a FrameError after a bit flip, as are arbitrary bytes", () => {
-    fc.assert(
+  it("is rejected with a FrameError after a bit flip, as are arbitrary bytes", async () => {
+    await fc.assert(
       fc.property(envelopes, fc.nat(), (envelope, where) => {
         const datagram = encodeEnvelope(envelope);
         datagram[where % datagram.length] ^= 1 << (where % 8);
         expect(faultOf(() => decodeEnvelope(datagram))).toBeDefined();
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
         expect(faultOf(() => decodeEnvelope(bytes))).toBeDefined();
       }),
     );
   });
 
-  it("is decoded or rejected with a FrameError after damage under a correct checksum", () => {
+  it("is decoded or rejected with a FrameError after damage under a correct checksum", async () => {
     const datagrams = envelopes.map(encodeEnvelope);
     const resealed = damaged(datagrams.map((datagram) => datagram.subarray(0, -4))).map((body) => {
       const datagram = Buffer.concat([body, Buffer.alloc(4)]);
       datagram.writeUInt32LE(crc32(body), body.length);
       return datagram;
     });
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(resealed, (sealed) => {
         const fault = faultOf(() => decodeEnvelope(sealed));

@@ -3,7 +3,7 @@
  * subject identifies the fault that it reports (0: none); `windows` are the times of faults. The sensor laws are the checks that every
  * sensor must pass, such as ordered samples and reproducible reads.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../../models/base/random.ts";
 import { builtInCatalogues } from "../../../../../src/scenario/built-in-catalogues.ts";
@@ -28,7 +28,7 @@ const build = (machine = {}) =>
 const seriesOf = (sensor, durationUs = 60 * DAY) => sensor.series("a", 0, streamKey("a", "sensor"), 0, durationUs);
 
 describe("synthetic machine messages", () => {
-  it("obey the sensor laws", () => {
+  it("obey the sensor laws", async () => {
     const hours = fc.integer({ min: 1, max: 50 });
     const cases = fc.record({
       seed: fc.string(),
@@ -38,7 +38,7 @@ describe("synthetic machine messages", () => {
     });
     const [nodeIndex, phaseUs, durationUs] = [0, 77, 3 * DAY];
     const partialRead = [0.3, 0.6] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ seed, everyH, lastsH, reworded }) => {
         const sensor = build({ fault: { every: everyH * HOUR, lasts: lastsH * HOUR }, reworded });
         const seriesFactory = (node) => () =>

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
 import { checkFirmware } from "../../../../../src/platform/node/guests/firmware/image.ts";
 import { instrument, NULL_BYTES, PAGE_BYTES } from "../../../../../src/platform/node/guests/firmware/instrument.ts";
@@ -129,23 +129,23 @@ describe("firmware is refused", () => {
     ["with data outside its memory", assemble([], { after: section(11, [0, 0x41, 0x7f, 0x0b, 1, 1]) }), "data"],
   ])("%s", (_, bytes, word) => expect(checkFirmware(bytes).found).toContain(word));
 
-  it("with a well-formed reason, or else accepted, if any one byte is corrupted", () => {
+  it("with a well-formed reason, or else accepted, if any one byte is corrupted", async () => {
     const valid = assemble([0x20, 0, 0x41, 1, 0x3a, 0, 8], { imported: "timer_stop" });
     expect(checkFirmware(valid)).toBeUndefined();
     const damage = fc.property(fc.nat(valid.length - 1), fc.nat(255), (at, byte) => {
       expect(checkFirmware(valid.with(at, byte))?.found ?? "").not.toMatch(/undefined/);
     });
-    fc.assert(damage, { numRuns: 300 });
+    await fc.assert(damage, { numRuns: 300 });
   });
 });
 
 describe.skipIf(!hasClang)(titled("compiled C"), () => {
-  it("computes the same when instrumented, with the features that newer compilers enable", () => {
+  it("computes the same when instrumented, with the features that newer compilers enable", async () => {
     const source = readFileSync(join(import.meta.dirname, "arithmetic.c"), "utf8");
     const flags = "CFLAGS=-O2 -mbulk-memory -msign-ext -mnontrapping-fptoint -mreference-types";
     const bytes = readFileSync(build(join(temporary.folder, "mix"), () => source, flags));
     const [plain, instrumented] = [new WebAssembly.Instance(new WebAssembly.Module(bytes)).exports, start(bytes)];
-    fc.assert(fc.property(fc.integer(), (seed) => instrumented.setup(seed) === plain.setup(seed)));
+    await fc.assert(fc.property(fc.integer(), (seed) => instrumented.setup(seed) === plain.setup(seed)));
     expect(plain.setup(1)).not.toBe(plain.setup(2));
   });
 });

@@ -1,6 +1,6 @@
 /** The CoAP message format (RFC 7252 §3), checked against the independent library coap-packet. */
 import { generate, parse } from "coap-packet";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   CODE,
@@ -52,8 +52,8 @@ const comparable = ({ type, code, id, token, options, payload }) => ({
 const typeOf = ({ confirmable, ack, reset }) => (confirmable ? "con" : ack ? "ack" : reset ? "rst" : "non");
 
 describe("a CoAP message", () => {
-  it("is decoded correctly by coap-packet", () => {
-    fc.assert(
+  it("is decoded correctly by coap-packet", async () => {
+    await fc.assert(
       fc.property(message, (original) => {
         const { messageId, token, payload, code, options, ...flags } = parse(Buffer.from(encodeMessage(original)));
         const read = options.map(({ name, value }) => ({ number: NAMES.get(name) ?? Number(name), value }));
@@ -67,8 +67,8 @@ describe("a CoAP message", () => {
     );
   });
 
-  it("is encoded to the same bytes by coap-packet, and round-trips", () => {
-    fc.assert(
+  it("is encoded to the same bytes by coap-packet, and round-trips", async () => {
+    await fc.assert(
       fc.property(message, (original) => {
         const written = generate(
           {
@@ -106,8 +106,8 @@ describe("a CoAP message", () => {
 });
 
 describe("a malformed datagram", () => {
-  it("never throws, and any decoded message round-trips", () => {
-    assertProperty(
+  it("never throws, and any decoded message round-trips", async () => {
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(message.map(encodeMessage), 60), (datagram) => {
         const read = decodeMessage(datagram);

@@ -1,6 +1,6 @@
 // CoAP in full simulations; node 0 is the gateway. `tallied` runs one and lists the messages published (`sent`) and delivered to each
 // node (`got`). In the metrics, `transmissions` counts published readings, not frames. S is one second in µs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
 import { World } from "../../../../../sim/world.ts";
@@ -24,8 +24,8 @@ const anyLine = fc.record({
 });
 
 describe("CoAP between nodes and their gateway", () => {
-  it("delivers every confirmable reading exactly once, despite frame loss", () => {
-    fc.assert(
+  it("delivers every confirmable reading exactly once, despite frame loss", async () => {
+    await fc.assert(
       fc.property(anyLine, (line) => {
         const spec = lossyLine(line);
         const { tally } = tallied(spec, protocol({ ...noRefresh, confirmable: true }));
@@ -37,9 +37,9 @@ describe("CoAP between nodes and their gateway", () => {
     );
   });
 
-  it("loses non-confirmable readings on lossy links, and delivers no duplicates", () => {
+  it("loses non-confirmable readings on lossy links, and delivers no duplicates", async () => {
     let lost = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyLine, (line) => {
         const { tally } = tallied(lossyLine({ ...line, quietS: 900 }), protocol(noRefresh));
         expect(tally.sent).toEqual(expect.arrayContaining(tally.got[0]));

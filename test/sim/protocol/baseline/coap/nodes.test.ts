@@ -1,7 +1,7 @@
 // A CoAP sensor node and the gateway that observes it (RFC 7641). In a `Pair`, `report` takes a reading, `wait(seconds, step)` passes time,
 // `isCut` drops all datagrams, and `takeSent` lists type and code of the messages since its last call. Every random draw is 0.5.
 // Defaults: non-confirmable JSON notifications, Max-Age 600 s. `host.count` reads a counter, and S is one second in µs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { coap } from "../../../../../sim/protocol/baseline/coap/coap.ts";
 import {
@@ -215,7 +215,7 @@ describe("the Max-Age refresh", () => {
 });
 
 describe("CoAP nodes", () => {
-  it("behave identically when restored from a snapshot at any step", () => {
+  it("behave identically when restored from a snapshot at any step", async () => {
     const step = fc.constantFrom("sample", "settle", "cut", "mend", "wait");
     const setting = fc.record({ confirmable: fc.boolean(), batch: fc.constantFrom("off", 4 * S) });
     const run = (settings, steps, { isRestoring = false, isForgetful = false } = {}) => {
@@ -241,7 +241,7 @@ describe("CoAP nodes", () => {
         pair.takeSent(),
       ]);
     };
-    fc.assert(
+    await fc.assert(
       fc.property(setting, fc.array(step, { maxLength: 30 }), (settings, steps) => {
         expect(run(settings, steps, { isRestoring: true })).toBe(run(settings, steps));
       }),
@@ -251,11 +251,11 @@ describe("CoAP nodes", () => {
     expect(run({}, steps, { isRestoring: true, isForgetful: true })).not.toBe(run({}, steps));
   });
 
-  it("never throw on damaged datagrams, and count malformed ones", () => {
+  it("never throw on damaged datagrams, and count malformed ones", async () => {
     const recorded = new Pair({ confirmable: true });
     for (const value of [0, 1]) recorded.report(value);
     const datagrams = fc.constantFrom(...recorded.sent.map(encodeMessage));
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(datagrams, 30), (datagram) => {
         const pair = observed();

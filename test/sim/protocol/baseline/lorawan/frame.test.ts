@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame, encodeFrame, OVERHEAD_BYTES } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
 import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
@@ -34,8 +34,8 @@ describe("a LoRaWAN frame", () => {
     expect(decodeFrame(bytesOf(hex + integrity))).toEqual(frame);
   });
 
-  it("round-trips, with 13 bytes of overhead", () => {
-    fc.assert(
+  it("round-trips, with 13 bytes of overhead", async () => {
+    await fc.assert(
       fc.property(frames, (frame) => {
         const bytes = encodeFrame(frame);
         expect(bytes.length).toBe(OVERHEAD_BYTES + frame.payload.length);
@@ -62,9 +62,9 @@ describe("a LoRaWAN frame", () => {
     });
   });
 
-  it("is decoded from arbitrary bytes without throwing", () => {
+  it("is decoded from arbitrary bytes without throwing", async () => {
     const golden = fc.constantFrom(...GOLDEN.map(([, hex, integrity]) => bytesOf(hex + integrity)));
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(fc.oneof(golden, frames.map(encodeFrame)), 30), (bytes) => {
         const frame = decodeFrame(bytes);

@@ -1,5 +1,5 @@
 // The uplinks of a LoRaWAN class A device on a fake host, against a simple model of its queue. `transmissions` is NbTrans.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/baseline/lorawan/frame.ts";
 import { lorawan } from "../../../../../sim/protocol/baseline/lorawan/lorawan.ts";
@@ -82,9 +82,9 @@ function modelUplinks({ samplesUs, transmissions, queueMessages }: Case): Uplink
   return log;
 }
 
-it("a class A device's uplinks and their times match a reference model", () => {
+it("a class A device's uplinks and their times match a reference model", async () => {
   const samples = fc.array(fc.integer({ min: 1, max: 6_000_000 }), { maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       samples,
       fc.integer({ min: 1, max: 3 }),

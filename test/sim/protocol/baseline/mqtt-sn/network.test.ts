@@ -1,5 +1,5 @@
 /** MQTT-SN in full simulations; node 0 is the gateway. A tally lists the messages published (`sent`) and delivered to each node (`got`). */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
 import { mqttSn } from "../../../../../sim/protocol/baseline/mqtt-sn/mqtt-sn.ts";
@@ -43,12 +43,12 @@ function watched(original, onPacket) {
 }
 
 describe("MQTT-SN", () => {
-  it("with QoS 1 delivers every sample to the gateway exactly once", () => {
+  it("with QoS 1 delivers every sample to the gateway exactly once", async () => {
     const reachByPacket = ({ cmd, dup, cleanSession }) => {
       reach("a message is repeated", cmd === "publish" && dup);
       reach("a sleeping client wakes to publish", cmd === "connect" && !cleanSession);
     };
-    assertProperty(
+    await assertProperty(
       ["a message is repeated", "a sleeping client wakes to publish"],
       fc.property(anyLine, fc.constantFrom("off", 30 * S), (line, sleep) => {
         const spec = lossyLine(line);
@@ -61,8 +61,8 @@ describe("MQTT-SN", () => {
     );
   });
 
-  it("with QoS 0 and −1 delivers no duplicates, and everything on lossless links", () => {
-    assertProperty(
+  it("with QoS 0 and −1 delivers no duplicates, and everything on lossless links", async () => {
+    await assertProperty(
       ["a message is lost", "lossless links carry several messages"],
       fc.property(anyLine, fc.constantFrom(-1, 0), (line, qos) => {
         const { tally } = tallied(lossyLine({ ...line, quietS: 300 }), protocol({ qos }));

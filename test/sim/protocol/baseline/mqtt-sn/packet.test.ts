@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeSn, encodeSn, snName } from "../../../../../sim/protocol/baseline/mqtt-sn/packet.ts";
 import { damaged, damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
@@ -108,10 +108,10 @@ describe("an MQTT-SN packet", () => {
     expect(snName(fromHex(hex))).toBe(name);
   });
 
-  it("is decoded from damaged bytes without throwing, and rejected if truncated", () => {
+  it("is decoded from damaged bytes without throwing, and rejected if truncated", async () => {
     const valid = fc.constantFrom(...GOLDEN.map(([, hex]) => fromHex(hex)));
     const withCorrectLength = damaged(valid).map((bytes) => Uint8Array.of(bytes.length, ...bytes.subarray(1)));
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are rejected despite a correct length"],
       fc.property(fc.oneof(damagedOrGarbage(valid, 30), withCorrectLength), (bytes) => {
         const packet = decodeSn(bytes);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { readTag, setTag } from "../../../../../models/base/byte-tags.ts";
 import {
@@ -186,8 +186,8 @@ describe("MQTT 3.1.1 packets", () => {
     expect(size({ cmd: "suback", messageId: 1, granted: [0] })).toBe(5);
   });
 
-  it("round-trip", () => {
-    assertProperty(
+  it("round-trip", async () => {
+    await assertProperty(
       ["the length takes two bytes"],
       fc.property(packets, (packet) => {
         reach("the length takes two bytes", encodePacket(packet)[1] >= 0x80);
@@ -196,9 +196,9 @@ describe("MQTT 3.1.1 packets", () => {
     );
   });
 
-  it("round-trip under any segmentation of the stream", () => {
+  it("round-trip under any segmentation of the stream", async () => {
     const cuts = fc.array(fc.integer({ min: 1, max: 50 }), { minLength: 1 });
-    assertProperty(
+    await assertProperty(
       ["a chunk ends one packet and begins another"],
       fc.property(fc.array(packets, { maxLength: 8 }), cuts, (sent, sizes) => {
         const stream = Uint8Array.from(sent.flatMap((packet) => [...encodePacket(packet)]));
@@ -218,7 +218,7 @@ describe("MQTT 3.1.1 packets", () => {
     );
   });
 
-  it("decode from corrupted bytes to packets or an MqttError, buffering at most one packet", () => {
+  it("decode from corrupted bytes to packets or an MqttError, buffering at most one packet", async () => {
     const valid = fc
       // Damage to a long packet mostly hits its payload, which no decoder checks.
       .array(
@@ -226,7 +226,7 @@ describe("MQTT 3.1.1 packets", () => {
         { minLength: 2, maxLength: 6 },
       )
       .map((sent) => Uint8Array.from(sent.flatMap((packet) => [...encodePacket(packet)])));
-    assertProperty(
+    await assertProperty(
       ["a failure follows a decoded packet", "the damage goes unnoticed"],
       fc.property(damagedOrGarbage(valid, 40), (stream) => {
         const decoder = new PacketDecoder();
@@ -242,7 +242,7 @@ describe("MQTT 3.1.1 packets", () => {
     );
   });
 
-  it("decode independently of earlier packets and their protocol version", () => {
+  it("decode independently of earlier packets and their protocol version", async () => {
     const decodeOrError = (one: Uint8Array) => {
       try {
         return decodePacket(one);
@@ -278,7 +278,7 @@ describe("MQTT 3.1.1 packets", () => {
       packets.map(encodePacket),
       fc.constantFrom(connectOf(4), connectOf(5, 0)),
     );
-    assertProperty(
+    await assertProperty(
       ["a packet decodes after an error"],
       fc.property(fc.array(any, { minLength: 2, maxLength: 8 }), (all) => {
         const inSequence = all.map(decodeOrError);
@@ -385,8 +385,8 @@ describe("MQTT 3.1.1 packets", () => {
   });
 });
 
-it("a cached packet equals the decoding of its bytes", () => {
-  assertProperty(
+it("a cached packet equals the decoding of its bytes", async () => {
+  await assertProperty(
     ["the packet comes from the cache"],
     fc.property(packets, (packet) => {
       const encoded = encodeAndCache(packet);

@@ -1,9 +1,9 @@
 /** QoS 2 from a publisher through the broker to a subscriber. The model: each receives the list of published messages. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Broker } from "../../../../../sim/protocol/baseline/mqtt/broker.ts";
 import { CLIENT_TIMERS, ClientSession } from "../../../../../sim/protocol/baseline/mqtt/client.ts";
-import { assertProperty, reach } from "../../../../support/properties.ts";
+import { assertProperty, checkProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
 const LIMITS = { queueMessages: 100, inflightMessages: 3 };
@@ -113,16 +113,16 @@ function exactlyOnce(settings) {
   });
 }
 
-it("delivers each message once and in order, wherever connections break", () => {
+it("delivers each message once and in order, wherever connections break", async () => {
   const property = exactlyOnce({ qos: 2, cleanSession: false });
-  assertProperty(["a connection breaks before a message is acknowledged"], property, { numRuns: 200 });
+  await assertProperty(["a connection breaks before a message is acknowledged"], property, { numRuns: 200 });
 });
 
 it.each([
   { qos: 1, cleanSession: false },
   { qos: 2, cleanSession: true },
-])("is not exactly-once with %o", (settings) => {
-  expect(fc.check(exactlyOnce(settings), { seed: 1, numRuns: 200, endOnFailure: true }).failed).toBe(true);
+])("is not exactly-once with %o", async (settings) => {
+  expect((await checkProperty(exactlyOnce(settings), { seed: 1, numRuns: 200, endOnFailure: true })).failed).toBe(true);
 });
 
 it("accepts a packet identifier again in a new session", () => {

@@ -1,7 +1,7 @@
 // MQTT client nodes and their gateway (the broker) on an in-memory pipe; by default QoS 0, JSON payloads and no subscriber but the gateway.
 // A client's connections are streams 1, 2, and so on. `report` takes a reading one second (S, in µs) later, `cut` breaks the connection,
 // and `settle` transfers all pending bytes. Each `host` records what its node wrote, published, delivered and counted (`notes`).
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { mqtt, mqttDeadband } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import { encodePacket, PacketDecoder } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
@@ -58,15 +58,15 @@ describe("report by exception", () => {
     { arbitrary: fc.constant(Number.NaN), weight: 1 },
   );
 
-  it("publishes the same samples as a reference deadband", () => {
-    assertProperty(
+  it("publishes the same samples as a reference deadband", async () => {
+    await assertProperty(
       ["a reading is published after one that was suppressed"],
       fc.property(fc.array(value, { maxLength: 60 }), fc.integer({ min: 0, max: 40 }), (values, delta) => {
         const host = new FakeHost();
         const node = protocol({ delta, queueMessages: 100 }).create(host);
         // The samples are numbered from 7. `scanSamples` returns the index of the next one to publish.
         const block = samples(values, 7);
-        for (let i = node.scanSamples(block, 0, values.length); i < values.length; ) {
+        for (let i = node.scanSamples(block, 0, values.length); i < values.length;) {
           node.onSample(block, i, EPOCH_US + i * S);
           i = node.scanSamples(block, i + 1, values.length);
         }

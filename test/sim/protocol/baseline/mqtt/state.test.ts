@@ -1,6 +1,6 @@
 // One MQTT client node and its gateway (the broker) on an in-memory pipe. `cut` breaks the connection, and `settle` transfers all pending
 // bytes. Each `host` records what its node wrote, delivered and counted. S is one second in µs.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { ProtocolNode } from "../../../../../sim/host.ts";
 import type { MqttClientNode, MqttGatewayNode } from "../../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
@@ -17,7 +17,7 @@ const report = (network: Network, client: Member, value: number): void => {
 const settings = { will: "status/{node}", retain: true };
 
 describe("an MQTT node", () => {
-  it("behaves identically when restored from a snapshot at any step", () => {
+  it("behaves identically when restored from a snapshot at any step", async () => {
     const step = fc.oneof(fc.constant("sample"), fc.constant("settle"), fc.constant("cut"), fc.constant("wait"));
     const run = (steps: readonly string[], { restoring = false, isForgetful = false } = {}) => {
       const network = new Network(protocol({ ...settings, qos: 1, keepAlive: 3 * S, queueMessages: 4 }, "all"));
@@ -51,7 +51,7 @@ describe("an MQTT node", () => {
         network.gateway.snapshot(),
       ]);
     };
-    assertProperty(
+    await assertProperty(
       ["a node is restored with an unacknowledged message"],
       fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
         expect(run(steps, { restoring: true })).toBe(run(steps));

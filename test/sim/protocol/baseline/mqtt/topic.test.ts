@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   isTopicFilter,
@@ -38,9 +38,9 @@ describe("topic filters", () => {
     expect(isTopicFilter(filter)).toBe(false);
   });
 
-  it("match themselves, and still match where a level is replaced by a wildcard", () => {
+  it("match themselves, and still match where a level is replaced by a wildcard", async () => {
     const levels = fc.array(fc.stringMatching(/^[a-z0-9]{0,4}$/), { minLength: 1, maxLength: 6 });
-    assertProperty(
+    await assertProperty(
       ["an inner level is replaced"],
       fc.property(levels, fc.nat(), (parts, at) => {
         const topic = parts.join("/");

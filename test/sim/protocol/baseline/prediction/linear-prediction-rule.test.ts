@@ -1,5 +1,5 @@
 /** Dual prediction: a node reports a value and a slope (`perSample`), and again only when its samples leave that line. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { LinearPredictionRule } from "../../../../../sim/protocol/baseline/prediction/prediction.ts";
 import { ValueRule } from "../../../../../sim/protocol/baseline/report-rule.ts";
@@ -36,9 +36,9 @@ describe("the linear prediction rule", () => {
     ]);
   });
 
-  it("exceeds the tolerance for fewer than `patience` samples in a row, also across a snapshot", () => {
+  it("exceeds the tolerance for fewer than `patience` samples in a row, also across a snapshot", async () => {
     const value = fc.integer({ min: -20, max: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(value, { maxLength: 60 }),
         fc.nat(60),

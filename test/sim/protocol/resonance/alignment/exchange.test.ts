@@ -2,7 +2,7 @@
 // gateway, relay and sensor. `deliver(index, keeps, damagedByte)` delivers a frame in flight; with `keeps`, it arrives again later.
 // `completePending()` finishes CPU work and transmissions, and `settle(forUs)` runs without loss, by default past every timeout.
 // `session` is the gateway's record of the sensor. Sample values that the sensor sends are called states.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { anchorPlan, planBytes } from "../../../../../sim/protocol/resonance/alignment/anchor-chunks.ts";
 import type { GatewayAlignedState } from "../../../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
@@ -79,8 +79,8 @@ const holdsSomeAnchors = ({ session }: Exchange) => session?.collecting?.anchors
 describe("an anchor exchange", () => {
   const expectedBytes = expectedAnchorBytes();
 
-  it("completes with the correct anchors despite loss, duplication, corruption, reordering and restarts", () => {
-    assertProperty(
+  it("completes with the correct anchors despite loss, duplication, corruption, reordering and restarts", async () => {
+    await assertProperty(
       [
         "the gateway aligns during the faults",
         "a node restarts amid the anchors",
@@ -117,13 +117,13 @@ describe("an anchor exchange", () => {
     );
   });
 
-  it("is unaffected by restoring a node from its snapshot midway", () => {
+  it("is unaffected by restoring a node from its snapshot midway", async () => {
     const observed = ({ hosts }: Exchange) =>
       hosts.map(({ sent, deliveries, notes, timers }) => {
         const due = [...timers].sort(([a], [b]) => a - b);
         return { sent, deliveries, notes, due };
       });
-    assertProperty(
+    await assertProperty(
       ["the node is restored amid the anchors"],
       fc.property(steps, fc.integer({ min: 1, max: 20 }), fc.nat(2), (schedule, period, node) => {
         const [reference, restored] = [new Exchange(), new Exchange()];

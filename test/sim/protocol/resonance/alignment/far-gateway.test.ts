@@ -1,5 +1,5 @@
 // The node is at −94 dBm from its gateway: above the sensitivity, and below the threshold of its channel checks.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
 import { VirtualHost } from "../../../../../sim/node/virtual-host.ts";
 import { ListeningBudget } from "../../../../../sim/protocol/resonance/alignment/listening-budget.ts";
@@ -58,7 +58,7 @@ it("spends under 5 µA on a gateway that acknowledges but never answers, and far
   expect(extraA()).toBeGreaterThan(40e-6);
 });
 
-it("never listens for longer than the initial budget, its refill and the chunks' credit, even if restored", () => {
+it("never listens for longer than the initial budget, its refill and the chunks' credit, even if restored", async () => {
   const anySteps = fc.array(fc.tuple(fc.nat(10e6), fc.boolean()), { minLength: 50, maxLength: 200 });
   const law = (steps) => {
     let [budget, nowUs, listenedUs, chunks] = [new ListeningBudget(1e6), 0, 0, 0];
@@ -74,5 +74,5 @@ it("never listens for longer than the initial budget, its refill and the chunks'
     }
     expect(listenedUs).toBeLessThanOrEqual(64e6 + 0.0005 * nowUs + 50_000 * chunks + 1);
   };
-  assertProperty(["the budget cuts a wait short"], fc.property(anySteps, law));
+  await assertProperty(["the budget cuts a wait short"], fc.property(anySteps, law));
 });

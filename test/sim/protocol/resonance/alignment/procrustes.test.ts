@@ -1,7 +1,7 @@
 // Orthogonal Procrustes: the rotation that best maps one set of vectors (anchors) onto another. The residual is the relative misfit.
 // `anchors(count, dimensions)` is a fixed set of random vectors, `rotation(dimensions, seed)` a random rotation, and
 // `noisy(set, σ, seed)` adds Gaussian noise. `rowsOf` and `pointsOf` convert between a set and an array of its vectors.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { solvingWork } from "../../../../../sim/protocol/resonance/alignment/alignment-network.ts";
 import {
@@ -132,8 +132,8 @@ describe("an alignment", () => {
     expect(Math.abs(alignmentResidual(alignment, drifted, probeTargets) - Math.SQRT2)).toBeLessThan(0.1);
   });
 
-  it("has a residual no larger than that of any other rotation", () => {
-    assertProperty(
+  it("has a residual no larger than that of any other rotation", async () => {
+    await assertProperty(
       ["the noise leaves a residual above 0.1", "the anchors fit almost exactly"],
       fc.property(
         fc.integer({ min: 2, max: 6 }),

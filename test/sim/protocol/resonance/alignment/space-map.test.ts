@@ -1,5 +1,5 @@
 /** Maps between the vector spaces of two encoders, fitted to anchors: the same inputs encoded in both. `resized` pads or truncates. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { Matrix, solve } from "ml-matrix";
 import { describe, expect, it } from "vitest";
 import { normals, streamKey } from "../../../../../models/base/random.ts";
@@ -25,8 +25,8 @@ const distance = (a, b) => Math.hypot(...Array.from(a, (one, i) => one - b[i]));
 const width = fc.integer({ min: 2, max: 12 });
 
 describe("a map between spaces", () => {
-  it("recovers, by Procrustes, an embedding into more dimensions and its inverse", () => {
-    assertProperty(
+  it("recovers, by Procrustes, an embedding into more dimensions and its inverse", async () => {
+    await assertProperty(
       ["the spaces differ in width"],
       fc.property(fc.nat(), width, fc.nat(8), (seed, narrow, extraDimensions) => {
         const wide = narrow + extraDimensions;
@@ -42,8 +42,8 @@ describe("a map between spaces", () => {
     );
   });
 
-  it("is the identity between equal spaces, however few the anchors", () => {
-    assertProperty(
+  it("is the identity between equal spaces, however few the anchors", async () => {
+    await assertProperty(
       ["there are fewer anchors than dimensions"],
       fc.property(fc.nat(), width, fc.integer({ min: 1, max: 4 }), (seed, dimensions, count) => {
         reach("there are fewer anchors than dimensions", count < dimensions);
@@ -54,7 +54,7 @@ describe("a map between spaces", () => {
     );
   });
 
-  it("is, if linear, the ridge regression in each direction", () => {
+  it("is, if linear, the ridge regression in each direction", async () => {
     // Reference solution by ml-matrix, with the source's penalty of 0.03 √(number of anchors).
     const ridge = (from, to, vector) => {
       const a = new Matrix(from);
@@ -66,7 +66,7 @@ describe("a map between spaces", () => {
         .mmul(solve(gram, a.transpose().mmul(new Matrix(to))))
         .getRow(0);
     };
-    assertProperty(
+    await assertProperty(
       ["the spaces differ in width", "there are fewer anchors than dimensions"],
       fc.property(fc.nat(), width, width, fc.integer({ min: 1, max: 30 }), (seed, fromWidth, toWidth, count) => {
         reach("the spaces differ in width", fromWidth !== toWidth);
@@ -90,8 +90,8 @@ describe("an advertisement of a space", () => {
   });
   const advertisements = fc.record({ space, isHeld: fc.boolean(), hops: fc.nat(255), dimensions: fc.nat(65535) });
 
-  it("is decoded as it was encoded", () => {
-    assertProperty(
+  it("is decoded as it was encoded", async () => {
+    await assertProperty(
       ["the time needs more than 32 bits", "the name is not ASCII"],
       fc.property(advertisements, (one) => {
         reach("the time needs more than 32 bits", Math.abs(one.space.introducedMs) >= 2 ** 32);
@@ -101,14 +101,14 @@ describe("an advertisement of a space", () => {
     );
   });
 
-  it("decodes from any payload with an integer `introducedMs`, or throws a FrameError", () => {
+  it("decodes from any payload with an integer `introducedMs`, or throws a FrameError", async () => {
     const frames = advertisements.map(encodeAdvertisement);
     const payloads = frames.map((frame) => decodeFrame(frame).slices[0].payload);
     // A payload that is damaged before it is framed passes the CRC.
     const reframed = damagedOrGarbage(payloads, 40).map((bytes) =>
       encodeOnStream(think(byteSlice(bytes)), STREAM.spaces, 0, 0),
     );
-    assertProperty(
+    await assertProperty(
       ["the payload decodes", "the payload of an intact frame is rejected"],
       fc.property(fc.oneof({ weight: 3, arbitrary: reframed }, damagedOrGarbage(frames, 40)), (frame) => {
         let outcome: unknown;

@@ -2,7 +2,7 @@
 // a salt; a published peer sends none. Both default to `CAPABILITIES`: version 1, zstd, XChaCha20-Poly1305, and a vector space of
 // 384 dimensions (`dModel`) with hash 7. In a `Conversation`, `deliver(i)` delivers the message `inFlight[i]`, `wait()` fires the
 // initiator's timer, and `settle()` runs on without loss.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { admitFrame, sessionSalt } from "../../../../../sim/protocol/resonance/handshake/agreement.ts";
 import {
@@ -251,7 +251,7 @@ describe("a handshake document", () => {
     expect(readHandshake({ method: "head" })).toBeUndefined();
   });
 
-  it("round-trips", () => {
+  it("round-trips", async () => {
     const salt = fc.constantFrom("0123456789ab", "ffffffffffff");
     const word = fc.string({ maxLength: 20 });
     const offer: fc.Arbitrary<Capabilities> = fc.record({
@@ -266,7 +266,7 @@ describe("a handshake document", () => {
       align: fc.boolean(),
     });
     const roundTrip = (document: JsonObject) => readHandshake(JSON.parse(JSON.stringify(document)));
-    assertProperty(
+    await assertProperty(
       ["the terms include compression", "the terms include encryption"],
       fc.property(offer, salt, fc.boolean(), (own, ownSalt, isSalted) => {
         expect(roundTrip(pingDocument(own, ownSalt, 5))).toEqual({ kind: "ping", offer: own, salt: ownSalt });
@@ -282,10 +282,10 @@ describe("a handshake document", () => {
     );
   });
 
-  it("is parsed or rejected with a HandshakeError for any field value", () => {
+  it("is parsed or rejected with a HandshakeError for any field value", async () => {
     const names = fc.constantFrom(...Object.keys(ping), "method", "agreed_proto", "session", "echo", "code");
     const methods = fc.constantFrom("ping", "capability", "ready", "error");
-    assertProperty(
+    await assertProperty(
       ["the document is parsed", "the document is rejected"],
       fc.property(methods, names, fc.jsonValue(), (method, name, value) => {
         const document = { ...ping, agreed_proto: 1, session: "0", code: "", method, [name]: value } as JsonObject;

@@ -1,5 +1,5 @@
 /** The beacon of phase locking carries the sender's cycle count. Its space hash is derived from the period, in µs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   BeaconCodec,
@@ -23,8 +23,8 @@ const BEACON = { cycles: 3.25, wantsReply: false, ordinal: 7 };
 const head = { streamId: 0, frameSeq: 0n, spaceHash32: SPACE, modality: 4 } as const;
 
 describe("a beacon", () => {
-  it("round-trips to 2⁻³² of a cycle, in 56 bytes including room for a timestamp", () => {
-    assertProperty(
+  it("round-trips to 2⁻³² of a cycle, in 56 bytes including room for a timestamp", async () => {
+    await assertProperty(
       ["the count has whole cycles and a fraction", "the encoding rounds the count"],
       fc.property(
         // Most doubles are tiny, so the second generator draws whole cycles and a fraction.
@@ -68,10 +68,10 @@ describe("a beacon", () => {
     );
   });
 
-  it("throws only FrameError if corrupted or truncated", () => {
+  it("throws only FrameError if corrupted or truncated", async () => {
     const frame = encodeBeacon(BEACON, SPACE);
     const changed = damaged(fc.constant(frame)).filter((bytes) => Buffer.compare(bytes, frame) !== 0);
-    assertProperty(
+    await assertProperty(
       ["the damage keeps the length", "the beacon is too short"],
       fc.property(changed, (bytes) => {
         reach("the damage keeps the length", bytes.length === frame.length);
@@ -81,12 +81,12 @@ describe("a beacon", () => {
     );
   });
 
-  it("with a damaged payload and a valid CRC decodes exactly if the length is right", () => {
+  it("with a damaged payload and a valid CRC decodes exactly if the length is right", async () => {
     const beacons = fc.constantFrom(BEACON, { ...BEACON, clock: { us: 5e6, rate: -20e-6 } });
     const payloads = beacons.map((beacon) => decodeFrame(encodeBeacon(beacon, SPACE)).slices[0].payload);
     const intact = decodeFrame(encodeBeacon(BEACON, SPACE));
     const codec = new BeaconCodec(125_000);
-    assertProperty(
+    await assertProperty(
       ["the payload decodes", "the payload is rejected"],
       fc.property(damaged(payloads), (payload) => {
         const outcome = codec.decodeOrError(encodeFrame({ ...intact, slices: [byteSlice(payload)] }));

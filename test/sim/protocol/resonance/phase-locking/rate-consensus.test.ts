@@ -1,11 +1,11 @@
 // Consensus on the clock rate between phase-locked neighbours. A node's `rate` is the relative correction of its own clock.
 // `updateRate` takes that rate, the node's table of earlier clock readings (`pairs`), a new reading [neighbour, its clock, own clock],
 // the neighbour's rate, and the shortest interval over which to compare clocks.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeBeacon, encodeBeacon } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { returnPace, updateRate } from "../../../../../sim/protocol/resonance/phase-locking/rate-consensus.ts";
-import { assertProperty, reach } from "../../../../support/properties.ts";
+import { assertProperty, checkProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
 const EPOCH_US = 1.7e15;
@@ -49,28 +49,28 @@ const agrees = (update) =>
   });
 
 describe("clock rates", () => {
-  it("stay within those of the crystals, in any order of beacons", () => {
-    assertProperty(["a rate is corrected by over 50 ppm"], staysInRange(updateRate));
+  it("stay within those of the crystals, in any order of beacons", async () => {
+    await assertProperty(["a rate is corrected by over 50 ppm"], staysInRange(updateRate));
   });
 
-  it("leave that range if the update gain is too high", () => {
+  it("leave that range if the update gain is too high", async () => {
     const overreact = (rate, ...rest) => rate + 2.4 * (updateRate(rate, ...rest) - rate);
-    expect(fc.check(staysInRange(overreact)).failed).toBe(true);
+    expect((await checkProperty(staysInRange(overreact))).failed).toBe(true);
   });
 
-  it("agree within 0.02 ppm per hop after two rounds of rare beacons per node", () => {
-    assertProperty(
+  it("agree within 0.02 ppm per hop after two rounds of rare beacons per node", async () => {
+    await assertProperty(
       ["over three crystals differ by 2 ppm at most", "over three crystals differ by more than 50 ppm"],
       agrees(updateRate),
     );
   });
 
-  it("do not agree by then if small differences are averaged", () => {
+  it("do not agree by then if small differences are averaged", async () => {
     const average = (rate, ...rest) => {
       const step = updateRate(rate, ...rest) - rate;
       return rate + (Math.abs(step) < 2e-6 ? step / 2 : step);
     };
-    expect(fc.check(agrees(average)).failed).toBe(true);
+    expect((await checkProperty(agrees(average))).failed).toBe(true);
   });
 
   it("are not ratcheted up by the rounding of frequent beacons", () => {

@@ -1,7 +1,7 @@
 // Any input decodes to a V-Frame or throws a FrameError, and the decoded size is bounded by the input.
 // `hostileBytes` generates random bytes and damaged frames; `violationBy` describes how a decoder breaks that rule, if it does.
 import { crc32 } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { FrameError } from "../../../../../sim/protocol/resonance/v-frames/frame-error.ts";
@@ -27,8 +27,8 @@ const decodeAndRecord: Decode = (bytes, options) => {
 };
 
 describe("malformed input", () => {
-  it("decodes to a bounded frame with a valid CRC, or throws a FrameError", () => {
-    assertProperty(
+  it("decodes to a bounded frame with a valid CRC, or throws a FrameError", async () => {
+    await assertProperty(
       ["the frame decodes", "a frame with a valid CRC is rejected"],
       fc.property(hostileBytes, (bytes) => {
         expect(violationBy(decodeAndRecord, bytes)).toBeUndefined();
@@ -37,7 +37,7 @@ describe("malformed input", () => {
     );
   });
 
-  it("exposes a decoder that throws another error, ignores the CRC, or returns too much", () => {
+  it("exposes a decoder that throws another error, ignores the CRC, or returns too much", async () => {
     const faultyDecoders: readonly Decode[] = [
       () => {
         throw new RangeError("Invalid array length");
@@ -46,7 +46,9 @@ describe("malformed input", () => {
       (bytes) => ({ ...decodeFrame(bytes), slices: [{ dtype: 2, shape: [1e6], payload: new Uint8Array(1e6) }] }),
     ];
     for (const decode of faultyDecoders) {
-      const found = fc.sample(hostileBytes, RUNS / 10).some((bytes) => violationBy(decode, bytes) !== undefined);
+      const found = (await fc.sample(hostileBytes, RUNS / 10)).some(
+        (bytes) => violationBy(decode, bytes) !== undefined,
+      );
       expect(found).toBe(true);
     }
   });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
@@ -12,8 +12,8 @@ const forms = fc.record({
   isSealed: fc.boolean(),
 });
 
-test("every frame round-trips with any compression, encryption and buffer offset", () => {
-  assertProperty(
+test("every frame round-trips with any compression, encryption and buffer offset", async () => {
+  await assertProperty(
     ["the frame is both compressed and encrypted", "several slices lie at an odd offset"],
     fc.property(frames, forms, fc.nat(7), (frame, { zstd, isSealed }, offset) => {
       const bytes = encodeFrame(frame, { zstd, ...(isSealed && { sealer: new Sealer(session) }) });

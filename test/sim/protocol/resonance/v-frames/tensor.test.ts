@@ -1,5 +1,5 @@
 /** The slices (tensors) of a V-Frame in their four data types: float16, 8-bit integers, 4-bit integers (Q4), and sparse. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFloat16, encodeFloat16 } from "../../../../../sim/protocol/resonance/v-frames/float16-array.ts";
 import {
@@ -47,13 +47,13 @@ describe("table-based float16 conversions", () => {
     }
   });
 
-  it("round any float32 as the scalar conversion does", () => {
+  it("round any float32 as the scalar conversion does", async () => {
     // Most float32 values are so small that they round to zero.
     const sizes = fc.oneof(fc.float({ min: 0, max: 65_504, noNaN: true }), {
       weight: 3,
       arbitrary: fc.float({ min: 2 ** -26, max: 65_504, noNaN: true }),
     });
-    assertProperty(
+    await assertProperty(
       ["the float16 is normal", "the float16 is subnormal"],
       fc.property(sizes, fc.constantFrom(1, -1), (size, sign) => {
         const value = size * sign;
@@ -83,9 +83,9 @@ describe("a slice", () => {
     expect([...sliceValues(q4Slice([1, -1, -8, 7, 3]))]).toEqual([1, -1, -8, 7, 3]);
   });
 
-  it("of Q4 is followed by its scales, and has an error of at most half a step", () => {
+  it("of Q4 is followed by its scales, and has an error of at most half a step", async () => {
     const finite = fc.oneof(fc.float({ min: -1000, max: 1000, noNaN: true }), fc.integer({ min: -1000, max: 1000 }));
-    assertProperty(
+    await assertProperty(
       ["the groups have different scales", "a value is rounded by over a quarter of a step"],
       fc.property(fc.array(finite, { minLength: 12, maxLength: 12 }), fc.constantFrom(1, 3, 12), (values, group) => {
         const [slice, scales] = scaledQ4(values, [3, 4], group);
@@ -124,9 +124,9 @@ describe("a slice", () => {
     for (const wrong of [8, -9, 0.5]) expect(() => q4Slice([wrong])).toThrow(errorWithCode("out-of-range"));
   });
 
-  it("that is sparse stores only non-zero elements", () => {
+  it("that is sparse stores only non-zero elements", async () => {
     const halves = fc.integer({ min: -100, max: 100 }).map((n) => n / 8);
-    assertProperty(
+    await assertProperty(
       ["a zero precedes another value"],
       fc.property(fc.array(fc.oneof(fc.constant(0), halves)), (values) => {
         reach(

@@ -1,6 +1,6 @@
 // The zstd-compressed body of a V-Frame. The error code "bomb" means that the decompressed body would exceed its size limit.
 import { constants, crc32, zstdCompressSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { catchExpected } from "../../../../../models/base/codec-errors.ts";
 import { decodeFrame } from "../../../../../sim/protocol/resonance/v-frames/decode.ts";
@@ -33,12 +33,12 @@ describe("a zstd body", () => {
     expect(new TextDecoder().decode(decompressBody(unhex(STREAMED), { maxBytes: 100 }))).toBe("hello");
   });
 
-  it("round-trips with any compression parameters", () => {
+  it("round-trips with any compression parameters", async () => {
     const bodies = fc.oneof(
       fc.uint8Array({ maxLength: 300 }),
       fc.uint8Array({ maxLength: 9 }).map((b) => repeated(b)),
     );
-    assertProperty(
+    await assertProperty(
       ["the body shrinks", "the body is stored as it is"],
       fc.property(
         bodies,
@@ -62,13 +62,13 @@ describe("a zstd body", () => {
     );
   });
 
-  it("with damaged bytes stays within the size limit, or throws a FrameError", () => {
+  it("with damaged bytes stays within the size limit, or throws a FrameError", async () => {
     const compressed = fc.uint8Array({ maxLength: 60 }).map((body) => new Uint8Array(compress(body)));
     const valid = fc.oneof(
       { weight: 3, arbitrary: compressed },
       fc.constantFrom(WITH_STATED_SIZE, STREAMED).map(unhex),
     );
-    assertProperty(
+    await assertProperty(
       ["the bytes decompress", "the bytes are rejected"],
       fc.property(damaged(valid), (bytes) => {
         const body = catchExpected([FrameError], () => decompressBody(bytes, { maxBytes: 50 }));

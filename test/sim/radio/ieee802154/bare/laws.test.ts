@@ -1,7 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import { AT_ONCE, channelKhz, NEVER, type Phy } from "../../../../../sim/phy.ts";
+import { checkProperty } from "../../../../support/properties.ts";
 import { type Options, runScripts, type Script } from "./harness.ts";
 
 /** 0xff is no frame type, so these have no MAC header. */
@@ -23,8 +24,11 @@ function law<T>(
     fc.property(cases, fc.boolean(), (one, isSparse) => check(one, { ...options, isSparse }));
   describe(name, () => {
     it("holds", () => fc.assert(property({}), { numRuns: 40 }));
-    it("fails with a faulty transceiver", () => {
-      const { failed, errorInstance } = fc.check(property({ variant: faulty! }), { numRuns: 200, endOnFailure: true });
+    it("fails with a faulty transceiver", async () => {
+      const { failed, errorInstance } = await checkProperty(property({ variant: faulty! }), {
+        numRuns: 200,
+        endOnFailure: true,
+      });
       expect([failed, (errorInstance as Error).name]).toEqual([true, "AssertionError"]);
     });
   });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../../../sim/faults/fault.ts";
@@ -177,9 +177,9 @@ describe("parseMacHeader", () => {
     expect(parseMacHeader(Uint8Array.from(bytes))).toMatchObject(header);
   });
 
-  it("never reads beyond a damaged frame", () => {
+  it("never reads beyond a damaged frame", async () => {
     const frames = fc.constantFrom(...HEADERS.map(([, bytes]) => Uint8Array.from(bytes)));
-    assertProperty(
+    await assertProperty(
       ["the bytes decode", "the bytes are refused"],
       fc.property(damagedOrGarbage(frames, 30), (bytes) => {
         const header = parseMacHeader(bytes);

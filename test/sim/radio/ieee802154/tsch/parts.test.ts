@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseMacHeader } from "../../../../../sim/radio/ieee802154/bare/mac-header.ts";
 import * as frames from "../../../../../sim/radio/ieee802154/modes/tsch/frames.ts";
@@ -13,10 +13,10 @@ import { SLOT_US, SlotClock } from "../../../../../sim/radio/ieee802154/modes/ts
 const address = fc.integer({ min: 1, max: 0xfffd });
 const byte = fc.nat(255);
 
-it("a beacon carries its addresses, ASN and join metric", () => {
+it("a beacon carries its addresses, ASN and join metric", async () => {
   const length = fc.option(fc.integer({ min: 1, max: 0xffff }), { nil: undefined });
   const asn = fc.integer({ min: 0, max: 2 ** 40 - 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(address, asn, fc.nat(300), length, fc.boolean(), (source, asn, metric, length, isSecured) => {
       const payload = frames.beaconPayload(frames.beaconTemplate(length), asn, metric, isSecured ? 10 : 0);
       const frame = frames.encodeFrame(0, { pan: 7, source, destination: 0xffff }, 1, payload, isSecured);
@@ -26,8 +26,8 @@ it("a beacon carries its addresses, ASN and join metric", () => {
   );
 });
 
-it("an acknowledgement carries its sequence number and a signed correction", () => {
-  fc.assert(
+it("an acknowledgement carries its sequence number and a signed correction", async () => {
+  await fc.assert(
     fc.property(address, byte, fc.integer({ min: -2048, max: 2047 }), (destination, sequence, correctionUs) => {
       const frame = frames.encodeAck(destination, sequence, correctionUs);
       expect(parseMacHeader(frame)).toMatchObject({ type: 2, destination, sequence });
@@ -36,8 +36,8 @@ it("an acknowledgement carries its sequence number and a signed correction", () 
   );
 });
 
-it("finds a cell's next slot", () => {
-  fc.assert(
+it("finds a cell's next slot", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 500 }), fc.nat(), fc.nat(), (length, slot, asn) => {
       const cell = { length, slot: slot % length, channelOffset: 0 };
       const next = nextAsn(cell, asn);
@@ -53,8 +53,8 @@ it("charges for as many of Orchestra's cells as a node has", () => {
   expect(listeningFraction(schedule)).toBeCloseTo(slots.filter(Boolean).length / slots.length, 12);
 });
 
-it("learns a constant drift from corrections", () => {
-  fc.assert(
+it("learns a constant drift from corrections", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -80, max: 80 }), fc.integer({ min: 1, max: 1200 }), (ppm, slots) => {
       const trueUs = (asn: number) => Math.round(asn * SLOT_US * (1 + ppm / 1e6));
       const clock = new SlotClock();

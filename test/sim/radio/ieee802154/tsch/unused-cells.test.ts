@@ -1,5 +1,5 @@
 // The processor time of the root rule's unused sending cells.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import { countCells, isActive } from "../../../../../sim/radio/ieee802154/modes/tsch/schedule.ts";
@@ -60,8 +60,8 @@ it("a node that has turned to another parent drops its cell after 2 h", () => {
   expect(counts["node-1"] / counts["node-2"]).toBeCloseTo(3 / 5, 1);
 });
 
-it("counts a cell's slots in any interval", () => {
-  fc.assert(
+it("counts a cell's slots in any interval", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 20 }), fc.nat(), fc.nat(100), fc.nat(100), (length, slot, from, until) => {
       const cell = { length, slot: slot % length, channelOffset: 0 };
       const slots = Array.from({ length: until }, (_, asn) => asn).filter((asn) => asn >= from && isActive(cell, asn));

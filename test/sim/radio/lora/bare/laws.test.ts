@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import { AT_ONCE, NEVER, type Phy, type PhyConfig } from "../../../../../sim/phy.ts";
@@ -6,6 +6,7 @@ import { airtimeUs } from "../../../../../sim/radio/lora/airtime.ts";
 import { BANDWIDTHS_HZ } from "../../../../../sim/radio/lora/modulation.ts";
 import { regions } from "../../../../../sim/radio/lora/regions.ts";
 import type { World } from "../../../../../sim/world.ts";
+import { checkProperty } from "../../../../support/properties.ts";
 import { type Options, runScripts } from "./harness.ts";
 
 const SYMBOL_US = 1024;
@@ -43,8 +44,11 @@ function law<T>(
   const property = (options: Options) => fc.property(cases, (one) => check(one, options));
   describe(name, () => {
     it("holds", () => fc.assert(property({}), { numRuns: 40 }));
-    it.each(faulty)("fails with faulty transceiver %#", (variant) => {
-      const { failed, errorInstance } = fc.check(property({ variant }), { numRuns: 200, endOnFailure: true });
+    it.each(faulty)("fails with faulty transceiver %#", async (variant) => {
+      const { failed, errorInstance } = await checkProperty(property({ variant }), {
+        numRuns: 200,
+        endOnFailure: true,
+      });
       expect([failed, (errorInstance as Error).name]).toEqual([true, "AssertionError"]);
     });
   });

@@ -2,7 +2,7 @@
  * A reliable transport over a channel that loses, duplicates and delays packets. In ordered mode it delivers like TCP, and otherwise like
  * QUIC with independent streams. Each frame is one byte, which identifies it.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   decodePacket,
@@ -107,9 +107,9 @@ const receivedBytes = (channel: Channel) => channel.received.map(({ byte }) => b
 const upTo = (length: number) => Array.from({ length }, (_, i) => i);
 
 describe("frames over the reliable transport", () => {
-  it("arrive exactly once despite loss, duplication and a restore from a snapshot, and in order in ordered mode", () => {
+  it("arrive exactly once despite loss, duplication and a restore from a snapshot, and in order in ordered mode", async () => {
     const copyCounts = fc.array(fc.constantFrom(0 as const, 1 as const, 1 as const, 2 as const), { maxLength: 80 });
-    fc.assert(
+    await fc.assert(
       fc.property(copyCounts, fc.boolean(), fc.constantFrom(SENDER, RECEIVER), (lossy, isOrdered, end) => {
         const channel = new Channel({ isOrdered, copyCounts: lossy });
         for (const byte of upTo(100)) {

@@ -1,7 +1,7 @@
 // A sensor that replays a CSV file. `series` takes (node name, node index, RNG key, phase in µs, duration in µs); a label of 1 marks an
 // anomalous sample. `minutely` writes a file with one value per minute.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../../models/base/random.ts";
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
@@ -190,12 +190,12 @@ describe("a CSV file that cannot be used", () => {
     expect(seriesOf("timestamp,value\n0,1\n60,2\n120,x\n180,y\n").count).toBe(2);
   });
 
-  it("throws only SettingError for random input", () => {
+  it("throws only SettingError for random input", async () => {
     const noise = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.string().map((s) => `timestamp,value\n${s}`),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(noise, (text) => {
         try {
           sensorOf(text);

@@ -1,7 +1,7 @@
 // The `parts` setting replays only the given [from, to) periods of a log. The fixture has the value k at minute k, for ten minutes,
 // and alarm windows (anomalous periods) from 1 to 2.5 min and from 6 to 7 min.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../../models/base/random.ts";
 import { MINUTE } from "../../../../../models/sensor/support.ts";
@@ -59,9 +59,9 @@ describe("parts of a log", () => {
     expect(replay(sensor, 1).values).toEqual([5, 6, 0, 1]);
   });
 
-  it("equal the whole log if they cover it, however it is divided", () => {
+  it("equal the whole log if they cover it, however it is divided", async () => {
     const whole = replay(sensorOf(undefined, { windows: "w.json" }), 3);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.integer({ min: 1, max: 9 * 60 }), { maxLength: 4 }), (cuts) => {
         const ends = [0, ...cuts.sort((a, b) => a - b), 600].map((second) => second * 1e6);
         const parts = ends.slice(1).map((end, i) => [ends[i], end]);

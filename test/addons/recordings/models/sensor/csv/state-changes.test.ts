@@ -1,7 +1,7 @@
 // Ground truth derived from a log: a state change is a move of more than `change` that lasts for `hold`.
 // The calls below read changes(values, change, hold, times); samples more than 3 time units apart have a gap between them.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../../models/base/random.ts";
 import { detectStateChanges } from "../../../../../../src/addons/recordings/models/sensor/csv/csv-sensor.ts";
@@ -48,8 +48,8 @@ describe("a state change", () => {
     expect(changes([0, 9, 9, 9], 5, 2, [0, 1, 4, 5])).toEqual([[1, 4]]);
   });
 
-  it("with no hold time is equivalent to a deadband", () => {
-    fc.assert(
+  it("with no hold time is equivalent to a deadband", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: -20, max: 20 }), { minLength: 1 }), fc.nat(9), (values, change) => {
         const sent: number[][] = [];
         let last = values[0]!;

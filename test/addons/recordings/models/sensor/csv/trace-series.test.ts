@@ -1,7 +1,7 @@
 // Nodes that replay the same file each start at their own offset and wrap around: node 0 at the start, node 1 halfway, and so on.
 // `series` takes (node name, node index, RNG key, phase in µs, duration in µs); 1704067200 is the Unix time of `minutely`'s first row.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../../../../models/base/random.ts";
 import { vanDerCorput } from "../../../../../../src/addons/recordings/models/sensor/csv/trace.ts";
@@ -35,9 +35,9 @@ describe("nodes that share a file", () => {
     ]);
   });
 
-  it("lose no sample for any offset and phase: the series is sorted by rotated time", () => {
+  it("lose no sample for any offset and phase: the series is sorted by rotated time", async () => {
     const steps = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 3, maxLength: 40 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, fc.nat(30), fc.double({ min: 0, max: 0.999, noNaN: true }), (steps, index, share) => {
         const seconds = steps.map((_, k) => steps.slice(1, k + 1).reduce((sum, step) => sum + step, 0));
         const text = ["timestamp,value", ...seconds.map((at, k) => `${at},${k}`)].join("\n");

@@ -1,7 +1,7 @@
 // A sensor with several quantities packs them into one number per sample (`numberOf`, `readingsOf`). `subjects` names the fault that
 // is active at each sample, or "" for none. `series` takes (node name, node index, RNG key, phase in µs, duration in µs).
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../../../models/base/random.ts";
 import { encoders } from "../../../../../../models/encoder/catalogue.ts";
@@ -77,8 +77,8 @@ describe("several quantities from a log", () => {
 });
 
 describe("several quantities from synthetic machines", () => {
-  it("obey the sensor laws", () => {
-    fc.assert(
+  it("obey the sensor laws", async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 9 }), (seed, lasts) => {
         const sensor = synthetic({ fault: { ...machine.fault, lasts: lasts * MINUTE } });
         const make = (name) => () => sensor.series(name, 0, deriveKey(streamKey(seed, "sensor"), name), 77, 5 * HOUR);

@@ -1,7 +1,7 @@
 // What the sensor `windows` makes of imperfect recordings. Unless a test says otherwise, three machines have 12 s each at 32 Hz, and m1 is
 // held out.
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { normal, streamKey } from "../../../../../../models/base/random.ts";
 import { toLogText } from "../../../../../../models/data/table/sample.ts";
@@ -45,8 +45,8 @@ const refusal = (path, detail = "") => expect.objectContaining({ path, message: 
 const plain = sensorOf(ROWS);
 
 describe("a single group", () => {
-  it("is split so that the sides share states but no sample, whatever the overlap and the rhythm of the states", () => {
-    fc.assert(
+  it("is split so that the sides share states but no sample, whatever the overlap and the rhythm of the states", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(1, 0.5, 0.125), fc.integer({ min: 2, max: 14 }), (everyS, stateS) => {
         const rows = range(72 * 32).map((x) => ({ x, state: `s${Math.floor(x / 32 / stateS) % 3}` }));
         const sensor = sensorOf(rows, { group: undefined, every: everyS * SECOND });
@@ -184,8 +184,8 @@ describe("rates", () => {
         .slice(32, -32),
     );
 
-  it("that differ are resampled by name, keeping waveform and labels", () => {
-    fc.assert(
+  it("that differ are resampled by name, keeping waveform and labels", async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.integer({ min: 10, max: 30 }), fc.integer({ min: 35, max: 421 })), (hz) => {
         const sensor = sensorOf(logged(beside(clock(hz))));
         expect(sensor.diagnostics).toMatchObject([{ level: "warning", values: { recordings: ["m1"], lowestHz: hz } }]);
@@ -242,8 +242,8 @@ describe("rates", () => {
 });
 
 describe("wild cells", () => {
-  it("are named, alone or in a run, on either side", () => {
-    fc.assert(
+  it("are named, alone or in a run, on either side", async () => {
+    await fc.assert(
       fc.property(
         fc.nat(1100),
         fc.integer({ min: 1, max: 20 }),
@@ -267,8 +267,8 @@ describe("wild cells", () => {
 });
 
 describe("copies", () => {
-  it("are found at any offset, but only across the split", () => {
-    fc.assert(
+  it("are found at any offset, but only across the split", async () => {
+    await fc.assert(
       fc.property(fc.nat(200), fc.nat(200), fc.integer({ min: 32, max: 184 }), (to, from, count) => {
         const rows = withX((at) => noise(at >= to && at < to + count ? 768 + from + at - to : at));
         expect(valuesOf(sensorOf(rows), "copied-recordings")).toMatchObject({

@@ -4,7 +4,7 @@
 
 import { createHash } from "node:crypto";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveKey, streamKey } from "../../../../../../models/base/random.ts";
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
@@ -121,9 +121,9 @@ describe("the windows sensor", () => {
     obeysSensorLaws(make("a"), make("b"), 30 * SECOND, [[0.2, 0.7]]);
   });
 
-  it("never lets a window span a missing cell, a jump in time, two recordings or two groups", () => {
+  it("never lets a window span a missing cell, a jump in time, two recordings or two groups", async () => {
     const defects = fc.array(fc.tuple(fc.nat(39), fc.constantFrom("cell", "jump", "group")), { maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(defects, (defects) => {
         const upTo = (row, kind) => defects.filter(([at, one]) => one === kind && at <= row).length;
         const isMissing = (row) => defects.some(([at, one]) => one === "cell" && at === row);

@@ -1,10 +1,9 @@
-/** Locates the user's cache, which all projects share. Uses only syntax that old versions of Node parse. */
-// biome-ignore-all lint/style/useNodejsImportProtocol: old versions of Node do not know the protocol
-import { homedir } from "os";
-import { join } from "path";
+/** Locates the user's cache, which all projects share. */
+import { homedir } from "node:os";
+import { join } from "node:path";
 
 /** Returns `RESONANCE_CACHE`, or else a folder in the system's cache directory. */
-export function defaultCacheFolder({ env, platform } = process) {
+export function defaultCacheFolder({ env, platform }: Pick<NodeJS.Process, "env" | "platform"> = process): string {
   if (env.RESONANCE_CACHE) return env.RESONANCE_CACHE;
   const home = homedir();
   if (platform === "win32") return join(env.LOCALAPPDATA || join(home, "AppData", "Local"), "resonance-sim", "cache");

@@ -1,2 +1,0 @@
-export function nodeBuilds(): { readonly [name: string]: string };
-export function provideOwnNode(mayDownload: boolean): string | undefined;

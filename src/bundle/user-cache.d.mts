@@ -1,1 +1,0 @@
-export function defaultCacheFolder(system?: Pick<NodeJS.Process, "env" | "platform">): string;

@@ -12,7 +12,10 @@ const REMEDIES: readonly (readonly [cause: RegExp, remedy: string])[] = [
   [/\bOOM\b/, "The server is full. Raise its maxmemory, and repeat the command."],
   [/maxmemory_policy/, "The server may evict jobs. Start it with --maxmemory-policy noeviction."],
   [/max number of clients/, "Raise the server's maxclients: each worker and each sweep takes two connections."],
-  [/EPIPE/, "The server hung up. It may have reached maxclients: each worker and each sweep takes two connections."],
+  [
+    /EPIPE|ECONNRESET/,
+    "The server hung up. It may need rediss:// for TLS, or have reached maxclients: each worker and each sweep takes two connections.",
+  ],
   [/NOPERM/, "Allow the URL's user all commands, keys and channels: +@all ~* &*."],
   [/DENIED/, "The server accepts other machines only with a password. Start it with --requirepass."],
   [/certificate/i, "Use the certificate's host name, and name a private authority's file in NODE_EXTRA_CA_CERTS."],

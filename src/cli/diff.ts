@@ -19,7 +19,7 @@ const set = (side: "a" | "b") =>
 const protocol = textFlag("protocol", "name", "Compare this protocol only");
 const context = Flag.Int("context").pipe(
   Flag.withMetavar("count"),
-  Flag.withDescription("How many earlier events to show (default: 5)"),
+  Flag.withDescription("How many earlier events to show"),
   Flag.withDefault(5),
 );
 const from = textFlag("from", "time", 'Find the first difference after this simulated time, e.g. "12 d"');

@@ -11,7 +11,7 @@ import { inThread } from "./worker-client.ts";
 
 const backend = Flag.Literals("backend", ["wasm", "js", "native"]).pipe(
   Flag.withDescription(
-    "Back end of TensorFlow.js: wasm (default), js (slower) or native (faster for large networks; needs @tensorflow/tfjs-node)",
+    "Back end of TensorFlow.js: wasm, js (slower) or native (faster for large networks; needs @tensorflow/tfjs-node)",
   ),
   Flag.withDefault("wasm" as const),
 );

@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
 import { poolThreads, ThreadPool } from "../../../src/platform/node/thread-pool.ts";
@@ -76,9 +77,9 @@ function runFailing(kind, failures: string[], isDeathFatal = false) {
 }
 
 it("never gives a search or a queue a failed allocation as a result", async () => {
-  const failure = await Promise.resolve()
-    .then(() => new ArrayBuffer(Number.MAX_SAFE_INTEGER))
-    .catch(({ message }) => `own.ts:2: ${message}`);
+  // Only a main thread survives the attempt.
+  const allocate = "try { new ArrayBuffer(Number.MAX_SAFE_INTEGER) } catch ({ message }) { message }";
+  const failure = `own.ts:2: ${execFileSync(process.execPath, ["--print", allocate], { encoding: "utf8" }).trim()}`;
   await expect(runFailing("trial", [failure, failure])).rejects.toThrow("out of memory");
   for (const kind of ["run", "trial"])
     await expect(runFailing(kind, [failure, "other"], true)).rejects.toThrow("out of memory");

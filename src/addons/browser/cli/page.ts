@@ -5,7 +5,7 @@ import { json } from "../../../cli/flags.ts";
 import { runFeature } from "../../../cli/terminal.ts";
 
 const file = Argument.String("file").pipe(
-  Argument.withDescription("Output file (default: out/resonance.html)"),
+  Argument.withDescription("Output file"),
   Argument.withDefault("out/resonance.html"),
 );
 

@@ -40,7 +40,7 @@ describe("a DODAG that forms from a cold start over lossless links", () => {
     fc.property(
       fc.integer({ min: 3, max: 10 }),
       fc.array(fc.tuple(fc.nat(9), fc.nat(9)), { maxLength: 10 }),
-      (...graph) => holds(form(objective, ...graph)),
+      (nodes, chords) => holds(form(objective, nodes, chords)),
     );
 
   /** It follows that every route ends at the gateway, without a loop. */

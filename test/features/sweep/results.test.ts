@@ -46,28 +46,32 @@ describe("the list of a sweep's results", () => {
     const expected = Object.keys(EXPORT_FORMATS).map((form) => exported(whole, form).toString("latin1"));
     whole.close();
     await fc.assert(
-      fc.property(fc.iterator(fc.nat(1000)), fc.integer({ min: 1, max: 7 }), async (order, batchSize) => {
-        const store = await SweepStore.open(newPath());
-        store.plan(madeCells(3), PLANNED);
-        const all = [...store.missing(PLANNED.code, seeds, 1)].map(({ seed, arms }) => {
-          const { losses, ...rest } = mqttMetrics;
-          // The order of a result's metrics must not matter either.
-          return [order.next().value, madeResult(arms[0], seed, { losses, ...rest })];
-        });
-        all.sort(([a], [b]) => a - b);
-        for (let i = 0; i < all.length; i += batchSize) {
-          const results = all.slice(i, i + batchSize).map(([, result]) => result);
-          // Each simulation is first stored as a failure, which its result must replace.
-          store.saveResults(
-            PLANNED.code,
-            VERSION,
-            results.map(({ arm, seed }) => ({ arm, seed, tookS: 1, failure: "no" })),
-          );
-          store.saveResults(PLANNED.code, VERSION, results);
-        }
-        expect(Object.keys(EXPORT_FORMATS).map((form) => exported(store, form).toString("latin1"))).toEqual(expected);
-        store.close();
-      }),
+      fc.property(
+        fc.iterator(fc.nat(1000), { minLength: Infinity }),
+        fc.integer({ min: 1, max: 7 }),
+        async (order, batchSize) => {
+          const store = await SweepStore.open(newPath());
+          store.plan(madeCells(3), PLANNED);
+          const all = [...store.missing(PLANNED.code, seeds, 1)].map(({ seed, arms }) => {
+            const { losses, ...rest } = mqttMetrics;
+            // The order of a result's metrics must not matter either.
+            return [order.next().value, madeResult(arms[0], seed, { losses, ...rest })];
+          });
+          all.sort(([a], [b]) => a - b);
+          for (let i = 0; i < all.length; i += batchSize) {
+            const results = all.slice(i, i + batchSize).map(([, result]) => result);
+            // Each simulation is first stored as a failure, which its result must replace.
+            store.saveResults(
+              PLANNED.code,
+              VERSION,
+              results.map(({ arm, seed }) => ({ arm, seed, tookS: 1, failure: "no" })),
+            );
+            store.saveResults(PLANNED.code, VERSION, results);
+          }
+          expect(Object.keys(EXPORT_FORMATS).map((form) => exported(store, form).toString("latin1"))).toEqual(expected);
+          store.close();
+        },
+      ),
       { numRuns: 10 },
     );
   });

@@ -18,15 +18,19 @@ const several = fc
 describe("several quantities packed into one number", () => {
   it("round-trip exactly at step resolution", async () => {
     await fc.assert(
-      fc.property(several, fc.iterator(fc.double({ min: 0, max: 0.999, noNaN: true })), (quantities, draws) => {
-        const readings = quantities.all.map(
-          ({ low, step, steps }) => low + step * Math.floor(draws.next().value * steps),
-        );
-        const number = quantities.numberOf(readings);
-        expect(Number.isSafeInteger(number)).toBe(true);
-        expect([...quantities.readingsOf(number)]).toEqual(readings);
-        expect(quantities.largestChange(number, number)).toBe(0);
-      }),
+      fc.property(
+        several,
+        fc.iterator(fc.double({ min: 0, max: 0.999, noNaN: true }), { minLength: Infinity }),
+        (quantities, draws) => {
+          const readings = quantities.all.map(
+            ({ low, step, steps }) => low + step * Math.floor(draws.next().value * steps),
+          );
+          const number = quantities.numberOf(readings);
+          expect(Number.isSafeInteger(number)).toBe(true);
+          expect([...quantities.readingsOf(number)]).toEqual(readings);
+          expect(quantities.largestChange(number, number)).toBe(0);
+        },
+      ),
     );
   });
 

@@ -71,7 +71,7 @@ describe("the ETX tree", () => {
   it("never routes through a leaf", async () => {
     const routedThroughLeaves = { withLeafFlags: 0, withoutLeafFlags: 0 };
     await fc.assert(
-      fc.property(cases, fc.iterator(fc.boolean()), ({ graph, roots, losses }, coins) => {
+      fc.property(cases, fc.iterator(fc.boolean(), { minLength: Infinity }), ({ graph, roots, losses }, coins) => {
         const loss = lossOf(graph.order, losses);
         const isLeaf = Array.from({ length: graph.order }, (_, vertex) =>
           coins.next().value && !roots.includes(vertex) ? 1 : 0,

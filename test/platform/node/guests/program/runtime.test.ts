@@ -252,11 +252,12 @@ it("the timestamps of samples advance when the clock is set back, unlike Date.no
 
 it("a stateless package is evaluated once per simulation, and other files are not shared", () => {
   const file = (name) => createRequire(import.meta.url).resolve(name);
-  const wrapped = shareModule(file("mqtt-packet"), `log("evaluated"); module.exports = sim.name`);
+  const wrapped = shareModule(file("readable-stream"), `log("evaluated"); module.exports = sim.name`);
   const { logs } = runCode({ "*": `const module = {}; ${wrapped} log(module.exports)` });
   const [first, ...names] = Object.values(logs).flat();
   expect(first).toBe("evaluated");
   expect(names).toHaveLength(4);
   expect(new Set(names).size).toBe(1);
-  expect(shareModule(file("mqtt"), "")).toBeUndefined();
+  // This version of mqtt-packet is an ES module.
+  for (const name of ["mqtt", "mqtt-packet"]) expect(shareModule(file(name), "")).toBeUndefined();
 });

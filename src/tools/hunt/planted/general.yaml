@@ -19,7 +19,7 @@ sweep:
   topology.kind: [grid, complete]
   together: # ideal links, slow lossy links, or a radio with sleeping leaves
     topology.link: [null, { kind: lossy, loss: 5 %, retries: 0, latency: [10 ms, 1 s] }, null]
-    radio: [null, null, ieee802154]
+    radio: [null, null, { kind: ieee802154, leaves: { kind: sleepy-leaf, pollInterval: 5 s } }]
     nodes.mains: [null, null, relays]
   routing: [known, rpl]
   audience.who: [sink, all]

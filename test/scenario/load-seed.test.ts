@@ -6,7 +6,7 @@ import { derivedScenarioOf } from "../support/scenarios.ts";
 import { scenarios } from "./arbitrary.ts";
 import { loadedData } from "./loaded-data.ts";
 
-it("a further seed gives the scenario or the problems that loading it anew gives", async () => {
+it("a further seed gives the same scenario, or the same problems, as loading the file again", async () => {
   const seeds = fc.array(fc.oneof(fc.string(), fc.constantFrom("", "1e3", "a/2")), { minLength: 2, maxLength: 3 });
   const property = fc.property(scenarios(), seeds, (scenario, all) => {
     // Jobs, which load further seeds, carry resolved scenarios.

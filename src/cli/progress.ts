@@ -3,7 +3,7 @@ import { formatCountOf } from "../../models/base/number-format.ts";
 import { printable } from "../../reports/terminal-text.ts";
 import type { JobStage } from "../features/command-result.ts";
 import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
-import type { RunResult } from "../run/result.ts";
+import type { RunResult } from "../run/result/result.ts";
 import { runBlocking } from "./interruption.ts";
 import { liveStatus, type Stream } from "./live-status.ts";
 

@@ -4,7 +4,7 @@ import type { Table } from "../../reports/answer/answer.ts";
 import { tableLines } from "../../reports/answer/terminal-table.ts";
 import { PLAIN } from "../../reports/terminal-text.ts";
 import { provisionalTable } from "../features/answer/index.ts";
-import type { RunResult } from "../run/result.ts";
+import type { RunResult } from "../run/result/result.ts";
 import { runAsStudy } from "../study/single-run-study.ts";
 
 /** The display is drawn more often than it gets a result. */

@@ -11,7 +11,7 @@ import type { RunCommand, RunOutcome } from "../features/run/run-job.ts";
 import type { Request } from "../platform/node/command.ts";
 import { withSlashes } from "../platform/node/display-path.ts";
 import type { StagingFolder } from "../platform/node/result-folder.ts";
-import type { RunResult } from "../run/result.ts";
+import type { RunResult } from "../run/result/result.ts";
 import { CAPTURE_FOLDER, REPORT_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
 import { captureFlags, parseCaptureFlags } from "./capture-flags.ts";

@@ -1,7 +1,7 @@
 /** What a feature hands to the command line: its result, and its progress on the way. All of it is plain data, which threads can send. */
 import type { Answer } from "../../reports/answer/answer.ts";
 import type { TaskProgress } from "../platform/node/blocking-call.ts";
-import type { RunResult } from "../run/result.ts";
+import type { RunResult } from "../run/result/result.ts";
 
 export interface CommandResult<Data = unknown> {
   /** What `--json` prints. */

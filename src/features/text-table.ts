@@ -4,7 +4,7 @@ import { formatCountOf } from "../../models/base/number-format.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import { type Column, type Table, textColumn } from "../../reports/answer/answer.ts";
 import { truncate } from "../../reports/terminal-text.ts";
-import type { TextDecision, TextDecisions } from "../run/result.ts";
+import type { TextDecision, TextDecisions } from "../run/result/result.ts";
 import { formatElapsedTime } from "../run/text/run-dates.ts";
 
 interface ProtocolTexts {

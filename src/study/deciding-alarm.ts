@@ -1,6 +1,6 @@
 /** Chooses the alarm that a study's answer names. */
 
-import { type SlowestAlarm, slowerAlarm } from "../run/estimates/slowest-alarm.ts";
+import { type SlowestAlarm, slowerAlarm } from "../run/evaluation/slowest-alarm.ts";
 import { concernsAlarms } from "../run/metrics/registry.ts";
 import { type Decision, type DecisionEntry, findStanding } from "./conclusion/index.ts";
 import { type Arm, slowestAlarmOf } from "./study.ts";

@@ -1,7 +1,7 @@
 /** Wraps a single run as a study, so that the same rules evaluate both. */
 
-import { isNodeDiagnostic } from "../run/diagnoses/diagnosis.ts";
-import type { RunResult } from "../run/result.ts";
+import { isNodeDiagnostic } from "../run/base/diagnosis.ts";
+import type { RunResult } from "../run/result/result.ts";
 import { eventNoun } from "./candidates.ts";
 import { filterColumns } from "./job.ts";
 import { type Arm, diagnosedFields, type Study } from "./study.ts";

@@ -1,7 +1,7 @@
 /** The deadband that an arm's threshold stands for, given its encoder's levels, and the one definition of equal filters. */
 
 import { effectiveDeadband, STEPS_FOR_EQUAL } from "../../models/base/encoder.ts";
-import { OTHER_FILTER_SETTINGS } from "../run/stated-settings.ts";
+import { OTHER_FILTER_SETTINGS } from "../run/result/stated-settings.ts";
 import { estimateMetric } from "./estimate.ts";
 import { DEADBAND_COLUMN, STEP_COLUMN } from "./job.ts";
 import type { Arm } from "./study.ts";

@@ -1,7 +1,7 @@
 /** Lists the settings that were derived, each with its value and its reason. */
 
 import { joinList } from "../../models/base/text-format.ts";
-import type { DerivedValues } from "../run/result.ts";
+import type { DerivedValues } from "../run/result/result.ts";
 import { sweptValuesOf } from "../study/derived-values.ts";
 
 export const DERIVED_TITLE = "Derived settings";

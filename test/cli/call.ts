@@ -13,7 +13,7 @@ import { runCommandLine } from "../../src/cli/command-line.ts";
 import { Failure } from "../../src/cli/failure.ts";
 import { doJob } from "../../src/cli/serve-job.ts";
 import { type Thread, Threads } from "../../src/cli/worker-client.ts";
-import type { RunResult } from "../../src/run/result.ts";
+import type { RunResult } from "../../src/run/result/result.ts";
 import { threadHere } from "../support/threads-here.ts";
 import type { Ended } from "./launch.ts";
 

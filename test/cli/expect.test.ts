@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { RunResult } from "../../src/run/result.ts";
+import type { RunResult } from "../../src/run/result/result.ts";
 import { openResults } from "../../src/run/store/open-results.ts";
 import type { StudyExpectation } from "../../src/study/conclusion/expectations.ts";
 import type { Study } from "../../src/study/study.ts";

@@ -1,7 +1,7 @@
 /** The report of `run --check` on a violated invariant. Detection is tested with the invariants themselves. */
 import { expect, it } from "vitest";
 import { reportInvariants } from "../../src/features/run/invariant-text.ts";
-import type { ProtocolResult } from "../../src/run/result.ts";
+import type { ProtocolResult } from "../../src/run/result/result.ts";
 
 const request = { file: "my mesh.yaml", seed: "7", set: ["duration=1 h"] };
 const isResumed = false;

@@ -5,7 +5,7 @@
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { changesSince } from "../../src/run/result-changes.ts";
+import { changesSince } from "../../src/run/result/result-changes.ts";
 import { VERSION } from "../../src/run/version.ts";
 import { called } from "./call.ts";
 import { resonance } from "./launch.ts";

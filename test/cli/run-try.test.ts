@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import type { RunResult } from "../../src/run/result.ts";
+import type { RunResult } from "../../src/run/result/result.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, temporaryFolder } from "./temporary.ts";

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { writeResults } from "../../src/features/run/results.ts";
 import { run } from "../../src/features/run/run.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
-import type { RunResult } from "../../src/run/result.ts";
+import type { RunResult } from "../../src/run/result/result.ts";
 import { formatJsonDocument } from "../../src/run/store/result-json.ts";
 import { called } from "./call.ts";
 import { launcher, resonance } from "./launch.ts";

@@ -8,7 +8,7 @@ import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import type { Observer } from "../../sim/observer.ts";
 import { BUNDLE } from "../../src/bundle/bundled.mjs";
-import type { RunResult } from "../../src/run/result.ts";
+import type { RunResult } from "../../src/run/result/result.ts";
 import type { RunOptions } from "../../src/run/run.ts";
 import { askedOfShipped, engineInChromium } from "../addons/browser/page/engine/engine-page.ts";
 import { engineInFirefox } from "../addons/browser/page/engine/firefox.ts";

@@ -90,7 +90,7 @@ const METRICS = [
  * Whoever looks into a radio's folder from outside: its line in the catalogue, tools and tests, and the count of
  * strobes, which are IEEE 802.15.4's alone.
  */
-const OPEN_RADIOS = ["sim/radio/catalogue.ts", "src/tools/", "src/run/metrics/traffic-counters.ts", "test/"];
+const OPEN_RADIOS = ["sim/radio/catalogue.ts", "src/tools/", "src/run/recorders/traffic-counters.ts", "test/"];
 
 function isShut(path: string, target: string): boolean {
   const folder = /^sim\/radio\/[^/]+\//.exec(target)?.[0];

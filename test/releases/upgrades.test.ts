@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadStudy } from "../../src/features/plot/index.ts";
 import { openResults } from "../../src/index.ts";
-import { changesSince, precedes } from "../../src/run/result-changes.ts";
+import { changesSince, precedes } from "../../src/run/result/result-changes.ts";
 import { SweepStore } from "../../src/study/store/sweep-store.ts";
 import { readWorldInfo } from "../../src/study/store/world-facts.ts";
 import { called } from "../cli/call.ts";

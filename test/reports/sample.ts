@@ -1,6 +1,6 @@
 /** A small run result with every kind of value, for tests of reports. */
 import { uncodedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts";
-import type { Metrics, RunResult } from "../../src/run/result.ts";
+import type { Metrics, RunResult } from "../../src/run/result/result.ts";
 
 export const mqttMetrics: Metrics = {
   samples: 12_000,

@@ -1,7 +1,7 @@
 // Delivery over IEEE 802.15.4 with unreachable nodes and with extra frame loss (`channel.loss`). `deadband: { delta: 0 }` sends
 // every changed reading by unicast with MAC retries. `metrics.facts` are a protocol's event counters.
 import { describe, expect, it } from "vitest";
-import { PartitionError } from "../../src/run/setup/setup-error.ts";
+import { PartitionError } from "../../src/run/base/setup-error.ts";
 import { valuesOf } from "../support/diagnostics.ts";
 import { runText } from "../support/scenarios.ts";
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { RunRecord } from "../../src/run/metrics/run-record.ts";
+import { RunRecord } from "../../src/run/recorders/run-record.ts";
 import { runText } from "../support/scenarios.ts";
 
 /** Nodes in a line whose links lose a share of all frames. Each node sends 10 samples, each addressed to all other nodes. */

@@ -2,9 +2,9 @@
 // change and the affected `nodes`. Some are predicted before the run, others found after it. Each test applies overrides (as
 // `--set` does) to SCENARIO, whose protocol is named `p`. In `line(n)` node-k is k hops from the gateway.
 import { describe, expect, it } from "vitest";
-import { isNodeDiagnostic, PREDICTED_CAUSES } from "../../src/run/diagnoses/diagnosis.ts";
-import { build } from "../../src/run/setup/build.ts";
-import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { isNodeDiagnostic, PREDICTED_CAUSES } from "../../src/run/base/diagnosis.ts";
+import { SetupError } from "../../src/run/base/setup-error.ts";
+import { build } from "../../src/run/build/build.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { runAsStudy } from "../../src/study/single-run-study.ts";
 import { bearings, runText, scenarioOf } from "../support/scenarios.ts";

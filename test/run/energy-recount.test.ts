@@ -10,7 +10,7 @@ import type { Protocol } from "../../sim/host.ts";
 import type { LinkMediumSpec } from "../../sim/net/link-spec.ts";
 import { World } from "../../sim/world.ts";
 import type { WorldSpec } from "../../sim/world-spec.ts";
-import { RunRecord } from "../../src/run/metrics/run-record.ts";
+import { RunRecord } from "../../src/run/recorders/run-record.ts";
 import { protocol as mqtt } from "../sim/protocol/baseline/mqtt/support.ts";
 import { observedMetrics } from "../support/observed-metrics.ts";
 import { radioRecipe, radioWorldOf } from "../support/radio-worlds.ts";

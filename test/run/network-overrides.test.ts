@@ -3,9 +3,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
+import { build } from "../../src/run/build/build.ts";
+import { findUnusedSettings } from "../../src/run/checks/unused-settings.ts";
 import { run } from "../../src/run/run.ts";
-import { build } from "../../src/run/setup/build.ts";
-import { findUnusedSettings } from "../../src/run/setup/unused-settings.ts";
 import { registerCustomKind } from "../../src/scenario/custom-kinds.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { scenarioOfProtocols } from "../../src/scenario/network-overrides.ts";

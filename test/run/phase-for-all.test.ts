@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
 import { VERSION } from "../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { loadScenario, run } from "../../src/index.ts";
-import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { SetupError } from "../../src/run/base/setup-error.ts";
 import { spaceOf } from "../study/search/space/support.ts";
 import { ifKind } from "../support/kinds.ts";
 import { runText } from "../support/scenarios.ts";

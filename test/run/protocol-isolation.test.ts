@@ -4,11 +4,11 @@
  */
 
 import { describe, expect, it } from "vitest";
-import { runProtocol } from "../../src/run/protocol-run.ts";
-import type { ProtocolResult } from "../../src/run/result.ts";
-import { build } from "../../src/run/setup/build.ts";
-import type { BuiltProtocol } from "../../src/run/setup/protocol.ts";
-import type { BuiltWorld } from "../../src/run/setup/world.ts";
+import { build } from "../../src/run/build/build.ts";
+import type { BuiltProtocol } from "../../src/run/build/protocol.ts";
+import type { BuiltWorld } from "../../src/run/build/world.ts";
+import { runProtocol } from "../../src/run/phases/protocol-run.ts";
+import type { ProtocolResult } from "../../src/run/result/result.ts";
 import { hasKind } from "../support/kinds.ts";
 import { RANDOM_WORLDS, type RandomWorld } from "../support/random-worlds.ts";
 import { scenarioOf } from "../support/scenarios.ts";

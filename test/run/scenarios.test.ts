@@ -3,7 +3,7 @@ import { globSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
-import type { RunResult } from "../../src/run/result.ts";
+import type { RunResult } from "../../src/run/result/result.ts";
 import { codesOf } from "../support/diagnostics.ts";
 import { fileOfShipped, runShipped, runText } from "../support/scenarios.ts";
 import { DIGESTS } from "./digests.ts";

@@ -1,4 +1,4 @@
-import { SetupError } from "../../src/run/setup/setup-error.ts";
+import { SetupError } from "../../src/run/base/setup-error.ts";
 
 /** The error with which `action` rejects its settings. Fails if it accepts them or throws anything else. */
 export function setupErrorOf(action: () => unknown): SetupError {

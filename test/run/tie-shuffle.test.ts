@@ -1,7 +1,7 @@
 // `tieShuffle` permutes the order of simultaneous events. Under contention that order acts as randomness: it changes single runs,
 // but must favour no result. The test is a paired t-test over 20 seeds.
 import { expect, it } from "vitest";
-import type { Metrics } from "../../src/run/result.ts";
+import type { Metrics } from "../../src/run/result/result.ts";
 import { runText } from "../support/scenarios.ts";
 
 /** Nodes boot and sample at the same instants, so ties are far more frequent than by default. */

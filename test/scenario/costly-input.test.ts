@@ -1,6 +1,6 @@
 /** Input whose parts are each within their limits, but whose product or meaning is not. */
 import { describe, expect, it } from "vitest";
-import { build } from "../../src/run/setup/build.ts";
+import { build } from "../../src/run/build/build.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";

@@ -5,7 +5,7 @@ import { importers } from "../../src/addons/assembled.ts";
 import { SearchSpace, type Trial } from "../../src/features/hunt/search-space.ts";
 import { shrinkTrial } from "../../src/features/hunt/shrink.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
-import { build } from "../../src/run/setup/build.ts";
+import { build } from "../../src/run/build/build.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { parametersAt } from "../../src/scenario/sweep/cells.ts";
 import { projects } from "../platform/node/user-modules/project.ts";

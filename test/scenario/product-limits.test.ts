@@ -3,8 +3,8 @@
 import { expect, it } from "vitest";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { checkScenario } from "../../src/platform/node/scenario-file.ts";
-import { estimateMemory, memoryWarnings } from "../../src/run/diagnoses/memory.ts";
-import { build } from "../../src/run/setup/build.ts";
+import { build } from "../../src/run/build/build.ts";
+import { estimateMemory, memoryWarnings } from "../../src/run/build/memory.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 
 const SITE = {

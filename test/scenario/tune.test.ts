@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { openScenario } from "../../src/platform/node/scenario-file.ts";
-import { build } from "../../src/run/setup/build.ts";
+import { build } from "../../src/run/build/build.ts";
 import { parseScenario } from "../../src/scenario/load.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { selectInSweep, selectionOverrides, selectProtocols } from "../../src/study/protocol-selection.ts";

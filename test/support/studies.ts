@@ -1,6 +1,6 @@
 /** Studies for tests: small scenarios run over some seeds and thresholds, and synthetic ones of any size. */
 import { uncodedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts";
-import type { Metrics } from "../../src/run/result.ts";
+import type { Metrics } from "../../src/run/result/result.ts";
 import { VERSION } from "../../src/run/version.ts";
 import type { Arm, Measures, Parameters, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
 import { runText } from "./scenarios.ts";

@@ -6,8 +6,8 @@ import { beaconAsn, frameTypeOf } from "../../sim/radio/ieee802154/modes/tsch/fr
 import { TschLinkLayer } from "../../sim/radio/ieee802154/modes/tsch/link-layer.ts";
 import { TschMac } from "../../sim/radio/ieee802154/modes/tsch/mac.ts";
 import { SlotClock } from "../../sim/radio/ieee802154/modes/tsch/slot-clock.ts";
-import type { FrameEvent } from "../../src/run/observer-events.ts";
-import { observing } from "../../src/run/observers.ts";
+import { observing } from "../../src/run/phases/observers.ts";
+import type { FrameEvent } from "../../src/run/recorders/observer-events.ts";
 import { runText } from "../support/scenarios.ts";
 
 const SCENARIO = `title: TSCH

@@ -4,10 +4,10 @@ import { diagnose, diagnosticLines } from "../../../models/base/diagnostics/diag
 import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, type Section, section, showDiagnostics, type Table } from "../../../reports/answer/answer.ts";
-import { hasFaultEvents } from "../../run/drawn-fault.ts";
 import { countRunMisses } from "../../run/metrics/miss-count.ts";
 import { LATENCY } from "../../run/metrics/registry.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
+import { hasFaultEvents } from "../../run/site/drawn-fault.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import {
   chooseCostMetric,

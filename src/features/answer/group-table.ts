@@ -5,7 +5,7 @@ import type { Table } from "../../../reports/answer/answer.ts";
 import { namedProtocols } from "../../../reports/protocol-names.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { LATENCY, LIFETIME } from "../../run/metrics/registry.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { columnFor } from "../../views/protocols/metric-column.ts";
 
 const COUNTS = ["nodes", "transmissions"];

@@ -6,7 +6,7 @@ import { toShortForm } from "../../../reports/answer/short-form.ts";
 import { answerText, type TerminalOptions } from "../../../reports/answer/terminal.ts";
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import { type OptionNames, requireKnownOptions } from "../../platform/node/unknown-options.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { warningTexts } from "../../study/diagnostics.ts";
 import type { Study } from "../../study/study.ts";
 import { withComparison } from "../../study/versus/versus.ts";

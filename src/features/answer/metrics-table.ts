@@ -5,7 +5,7 @@ import type { Column, Row, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { absenceOf } from "../../run/metrics/metric-columns.ts";
 import { ALARM_DELAY } from "../../run/metrics/registry.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { messageMetric } from "../../study/estimate.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { titleOrKey } from "../../views/protocols/arm-names.ts";

@@ -5,7 +5,7 @@ import { meanOf, sumOf } from "../../../models/base/sums.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { quotedList } from "../../../models/data/table/name-text.ts";
 import type { Table } from "../../../reports/answer/answer.ts";
-import { confusionKey } from "../../run/estimates/state-tally.ts";
+import { confusionKey } from "../../run/truth/state-tally.ts";
 import { type Decision, hasChoice, isEligible } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { type Arm, completedRuns } from "../../study/study.ts";

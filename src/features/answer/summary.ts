@@ -4,7 +4,7 @@ import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
 import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, findWorstMiss, hasChoice, hasRivals, STUDY_ALPHA } from "../../study/conclusion/index.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";

@@ -5,7 +5,7 @@ import { joinList } from "../../../models/base/text-format.ts";
 import type { Cell, Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
 import { LATENCY, LIFETIME, MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import type { Reference } from "../../run/result.ts";
+import type { Reference } from "../../run/result/result.ts";
 import { type ComparedArm, type ComparedGroup, compareEntries, type StudyComparison } from "../../study/comparison.ts";
 import { type Decision, type DecisionEntry, endsAtShelfLife, hasStatedLimits } from "../../study/conclusion/index.ts";
 import { estimateMetric, estimateRatio } from "../../study/estimate.ts";

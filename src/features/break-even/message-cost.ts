@@ -1,6 +1,6 @@
 /** Energy per message: simulated in the scenario, or measured by others for radios that are not modelled. */
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { MessageCost } from "./break-even-result.ts";

@@ -1,6 +1,12 @@
 /** Streams one protocol's frames into a pcapng file, with one interface per node. */
 import { closeSync, openSync, writeFileSync } from "node:fs";
-import type { DropEvent, FrameEvent, ObserverContext, ReceptionEvent, RunObserver } from "../../run/observers.ts";
+import type {
+  DropEvent,
+  FrameEvent,
+  ObserverContext,
+  ReceptionEvent,
+  RunObserver,
+} from "../../run/phases/observers.ts";
 import { VERSION } from "../../run/version.ts";
 import { ENCODERS, emptyPacket } from "./encapsulations.ts";
 import { type CapturedPacket, interfaceBlock, packetBlock, sectionBlock } from "./pcapng.ts";

@@ -6,7 +6,7 @@ import { concatBytes, NO_BYTES } from "../../../models/base/bytes.ts";
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import { ALL_NODES, NEXT_HEADER } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
 import { decompress, headerLengths, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
-import type { Encapsulation, FrameEvent, ReceptionEvent } from "../../run/observers.ts";
+import type { Encapsulation, FrameEvent, ReceptionEvent } from "../../run/phases/observers.ts";
 import type { PacketBytes } from "./pcapng.ts";
 import { plainPayload, type StandIn } from "./stand-ins.ts";
 

@@ -5,7 +5,7 @@ import { isRplPacket } from "../../../sim/net/rpl/rpl.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { decompressWithoutAddresses, type Packet, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegmentUnchecked, TcpError } from "../../../sim/net/tcp/segment.ts";
-import type { FrameEvent } from "../../run/observers.ts";
+import type { FrameEvent } from "../../run/phases/observers.ts";
 
 /** The end of a frame's payload that has no simulated content. */
 export interface StandIn {

@@ -1,5 +1,5 @@
 /** Finds the metrics in which two runs differ. Energy and the subscribers' estimates can differ although all events are equal. */
-import type { Metrics } from "../../run/result.ts";
+import type { Metrics } from "../../run/result/result.ts";
 import { visitNumbers } from "../../study/store/flat-metrics.ts";
 
 export interface MetricDifference {

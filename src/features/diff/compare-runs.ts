@@ -12,11 +12,11 @@ import { Digest } from "../../../sim/digest.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { ObserverHub } from "../../../sim/observer-hub.ts";
 import { World } from "../../../sim/world.ts";
-import { runProtocol } from "../../run/protocol-run.ts";
-import type { ProtocolResult } from "../../run/result.ts";
-import { type BuiltScenario, partOf } from "../../run/setup/build.ts";
-import type { BuiltProtocol } from "../../run/setup/protocol.ts";
-import { mapYields, runInSlices, SLICES } from "../../run/slices.ts";
+import { mapYields, runInSlices, SLICES } from "../../run/base/slices.ts";
+import { type BuiltScenario, partOf } from "../../run/build/build.ts";
+import type { BuiltProtocol } from "../../run/build/protocol.ts";
+import { runProtocol } from "../../run/phases/protocol-run.ts";
+import type { ProtocolResult } from "../../run/result/result.ts";
 import { compareMetrics, type MetricDifference } from "./compare-metrics.ts";
 import { type Observable, observablesEqual } from "./observable.ts";
 

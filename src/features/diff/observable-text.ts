@@ -8,7 +8,7 @@ import { PacketDecoder } from "../../../sim/protocol/baseline/mqtt/codec.ts";
 import { decodeScalar, ScalarMessageError } from "../../../sim/protocol/baseline/scalar-message.ts";
 import { EventError } from "../../../sim/protocol/framework/event-error.ts";
 import { decodeEventOrError } from "../../../sim/protocol/resonance/semantic-event.ts";
-import { LAYERS, splitFrameByLayer } from "../../run/metrics/layer-breakdown.ts";
+import { LAYERS, splitFrameByLayer } from "../../run/recorders/layer-breakdown.ts";
 import type { Observable } from "./observable.ts";
 
 /** Maximum frame bytes shown. */

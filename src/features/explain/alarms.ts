@@ -1,14 +1,14 @@
 /** Finds the alarms of a run and when the sink detected each. */
 
-import type { EventIntervals } from "../../run/estimates/detection.ts";
-import { EstimateRecord } from "../../run/estimates/estimate-record.ts";
-import { isSubscribed } from "../../run/estimates/evaluated-subscribers.ts";
-import { type EvaluationInput, hasLimit, rulesFor } from "../../run/estimates/evaluation-rules.ts";
-import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/estimates/event-matching.ts";
-import { EventFinder, GroundTruth } from "../../run/estimates/ground-truth.ts";
-import { findIncidents, matchIncidents, reportsIncidents } from "../../run/estimates/incidents.ts";
-import { isSubjectEvents } from "../../run/estimates/subject-events.ts";
-import type { BuiltWorld } from "../../run/setup/world.ts";
+import type { BuiltWorld } from "../../run/build/world.ts";
+import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/evaluation/event-matching.ts";
+import { findIncidents, matchIncidents, reportsIncidents } from "../../run/evaluation/incidents.ts";
+import { EstimateRecord } from "../../run/recorders/estimate-record.ts";
+import type { EventIntervals } from "../../run/truth/detection.ts";
+import { isSubscribed } from "../../run/truth/evaluated-subscribers.ts";
+import { type EvaluationInput, hasLimit, rulesFor } from "../../run/truth/evaluation-rules.ts";
+import { EventFinder, GroundTruth } from "../../run/truth/ground-truth.ts";
+import { isSubjectEvents } from "../../run/truth/subject-events.ts";
 
 /** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */
 export const SINK_SLOT = 0;

@@ -2,10 +2,10 @@
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import type { World } from "../../../sim/world.ts";
-import { subscribedSlots } from "../../run/estimates/evaluated-subscribers.ts";
-import { findFalseSuspicions, heartbeatGuarantee, TIMEOUT_FACTOR } from "../../run/estimates/failure-detection.ts";
-import { GroundTruth } from "../../run/estimates/ground-truth.ts";
-import type { BuiltProtocol } from "../../run/setup/protocol.ts";
+import type { BuiltProtocol } from "../../run/build/protocol.ts";
+import { findFalseSuspicions, heartbeatGuarantee, TIMEOUT_FACTOR } from "../../run/evaluation/failure-detection.ts";
+import { subscribedSlots } from "../../run/truth/evaluated-subscribers.ts";
+import { GroundTruth } from "../../run/truth/ground-truth.ts";
 import { type Cause, embedCause, explainStall, MAX_STALL_US } from "./frame-losses.ts";
 import { traceJourneys } from "./message-journeys.ts";
 import type { RunRecorder } from "./run-recorder.ts";

@@ -1,8 +1,8 @@
 /** Finds the messages that did not reach their destinations or subscribers, and the destinations that nothing reaches any more. */
 import type { World } from "../../../sim/world.ts";
 import { LOST_MESSAGES_MIN } from "../../run/diagnoses/silent-nodes.ts";
-import type { RunRecord } from "../../run/metrics/run-record.ts";
 import { settlingTimeUs } from "../../run/metrics/settling.ts";
+import type { RunRecord } from "../../run/recorders/run-record.ts";
 import { messageName } from "../message-name.ts";
 import type { TimedMessage } from "./slow-messages.ts";
 

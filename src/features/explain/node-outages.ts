@@ -5,7 +5,7 @@ import { sumBy } from "../../../models/base/sums.ts";
 import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import type { Outage, Span } from "../../../sim/node/outages.ts";
 import type { World } from "../../../sim/world.ts";
-import { nodeEnergyByState } from "../../run/metrics/node-energy.ts";
+import { nodeEnergyByState } from "../../run/energy/node-energy.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 
 const ENERGY_USE_LABELS = {

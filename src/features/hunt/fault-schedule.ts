@@ -1,8 +1,8 @@
 /** Draws fault schedules. All weights and values are our choice: they make rare overlaps common, and model no deployment. */
 import * as fc from "fast-check";
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { DrawnFault } from "../../run/drawn-fault.ts";
-import type { NetworkConnectivity } from "../../run/setup/connectivity.ts";
+import type { NetworkConnectivity } from "../../run/plan/connectivity.ts";
+import type { DrawnFault } from "../../run/site/drawn-fault.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 
 /** What faults are drawn for. */

@@ -6,8 +6,8 @@ import { sumBy } from "../../../models/base/sums.ts";
 import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
 import { quotedText } from "../../../models/base/text-table.ts";
 import { baseName } from "../../../models/data/table/name-text.ts";
-import type { FileTexts } from "../../run/setup/file-texts.ts";
-import { buildSensor } from "../../run/setup/sensor.ts";
+import type { FileTexts } from "../../run/site/file-texts.ts";
+import { buildSensor } from "../../run/site/sensor.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 
 export interface MessageLogSummary {

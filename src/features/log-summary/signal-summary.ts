@@ -5,8 +5,8 @@ import { sumBy } from "../../../models/base/sums.ts";
 import { baseName, shortList } from "../../../models/data/table/name-text.ts";
 import type { TimeReading } from "../../../models/data/table/time-format.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { FileTexts } from "../../run/setup/file-texts.ts";
-import { buildSensor } from "../../run/setup/sensor.ts";
+import type { FileTexts } from "../../run/site/file-texts.ts";
+import { buildSensor } from "../../run/site/sensor.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 
 export interface SignalSummary {

@@ -6,7 +6,7 @@ import type { Measured, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle, significant } from "../../../reports/answer/cell-text.ts";
 import { type CurveFigure, curveSpec, type Figure, figureSpec } from "../../../reports/figure/vega-specs.ts";
 import { metricParts } from "../../run/metrics/registry.ts";
-import type { ReferenceCurve } from "../../run/result.ts";
+import type { ReferenceCurve } from "../../run/result/result.ts";
 import { estimateMetric, intervalMethod } from "../../study/estimate.ts";
 import { type Arm, armKey, parametersOf, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";

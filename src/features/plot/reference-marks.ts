@@ -2,7 +2,7 @@
 import type { CurveMark, Figure } from "../../../reports/figure/vega-specs.ts";
 import { freeColours } from "../../../reports/protocol-names.ts";
 import { findMetric } from "../../run/metrics/registry.ts";
-import type { ReferenceCurve } from "../../run/result.ts";
+import type { ReferenceCurve } from "../../run/result/result.ts";
 import type { Study } from "../../study/study.ts";
 
 /** The curves of a metric against a swept setting or a metric, both given by their paths. */

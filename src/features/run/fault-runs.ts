@@ -1,7 +1,7 @@
 /** Repeats a run under common faults and measures their effect on each protocol. */
 
-import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { FaultImpactReport } from "../../run/result/fault-impact.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import type { Parameters, Study } from "../../study/study.ts";

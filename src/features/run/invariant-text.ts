@@ -3,7 +3,7 @@ import { shellCommand } from "../../../models/base/shell-command.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { formatCommand, type Request } from "../../platform/node/command.ts";
 import { checkedInvariants, INVARIANTS, VERDICTS, type Violation } from "../../run/invariants/violation.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { formatClock } from "../../run/text/time-format.ts";
 import type { CommandResult } from "../command-result.ts";
 

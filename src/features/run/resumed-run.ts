@@ -8,7 +8,7 @@ import { type OpenResult, openScenarioText } from "../../platform/node/scenario-
 import { tryRead } from "../../platform/node/try-read.ts";
 import type { Checkpoint } from "../../run/checkpoint/checkpoint.ts";
 import { InputError } from "../../run/input-error.ts";
-import { changesSince, isNewer, versionSentence } from "../../run/result-changes.ts";
+import { changesSince, isNewer, versionSentence } from "../../run/result/result-changes.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { CHECKPOINT_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts";

@@ -15,7 +15,7 @@ import { systemReason } from "../../platform/node/system-reason.ts";
 import { type Checkpoint, CheckpointError, parseCheckpoint } from "../../run/checkpoint/checkpoint.ts";
 import type { Fork } from "../../run/checkpoint/fork.ts";
 import { InputError } from "../../run/input-error.ts";
-import type { FileTexts } from "../../run/setup/file-texts.ts";
+import type { FileTexts } from "../../run/site/file-texts.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";

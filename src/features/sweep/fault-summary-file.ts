@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { writeManaged } from "../../platform/node/managed-files.ts";
-import type { FaultImpactReport } from "../../run/common-faults/fault-impact.ts";
+import type { FaultImpactReport } from "../../run/result/fault-impact.ts";
 import type { StudyView } from "../../views/study/view.ts";
 
 /** Subfolder of a study for fault results and their summary. */

@@ -5,7 +5,7 @@ import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { checkInstant } from "../../run/checkpoint/fork.ts";
-import type { Instruments, TraceFile } from "../../run/protocol-run.ts";
+import type { Instruments, TraceFile } from "../../run/phases/protocol-run.ts";
 
 // Profile of a run's wall-clock and simulated time. Wall-clock time is never part of a result.
 

@@ -2,7 +2,7 @@
 
 import { count } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { TraceFile } from "../../run/protocol-run.ts";
+import type { TraceFile } from "../../run/phases/protocol-run.ts";
 import { RunInstruments } from "./instruments.ts";
 import { profileText } from "./profile-text.ts";
 import { encodeParquetTrace } from "./write-trace.ts";

@@ -1,8 +1,8 @@
 /** Scores a model on the held-out groups, by the functions that a run uses. */
 import { stateOfValue } from "../../../models/base/signal-windows.ts";
 import { argmax, type TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
-import { groupOfWindow, StateTally } from "../../run/estimates/state-tally.ts";
 import type { Interval } from "../../run/statistics/confidence-sequence.ts";
+import { groupOfWindow, StateTally } from "../../run/truth/state-tally.ts";
 import { sampleWindows } from "./examples.ts";
 import { operationsOf } from "./fit-model.ts";
 import type { ModelPlan } from "./plan.ts";

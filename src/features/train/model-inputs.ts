@@ -19,7 +19,7 @@ import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { openLoaded, type ReadFile, readInputFile, readScenario } from "../../platform/node/scenario-file.ts";
 import { InputError } from "../../run/input-error.ts";
-import { buildSensor } from "../../run/setup/sensor.ts";
+import { buildSensor } from "../../run/site/sensor.ts";
 import { collectFiles } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { CommandResult } from "../command-result.ts";

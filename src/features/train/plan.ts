@@ -30,8 +30,8 @@ import {
   readInputFile,
   readScenario,
 } from "../../platform/node/scenario-file.ts";
-import { buildSensor } from "../../run/setup/sensor.ts";
-import { withSetupErrors as atSetting } from "../../run/setup/setup-error.ts";
+import { withSetupErrors as atSetting } from "../../run/base/setup-error.ts";
+import { buildSensor } from "../../run/site/sensor.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";

@@ -1,10 +1,10 @@
 /** Finds the figures that a protocol's run leaves to improve. */
 
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
+import { idleListeningWarnings } from "../../run/diagnoses/idle-listening-warning.ts";
 import { parseExpectations } from "../../run/expect/parse-expectation.ts";
-import { idleListeningWarnings } from "../../run/metrics/idle-listening-warning.ts";
 import { boundedBy, DOWNTIME, describeMetric, LIFETIME, MISSED_ALARMS, WORST_PDR } from "../../run/metrics/registry.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { checkLimit, concludeStudy, type Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";

@@ -6,8 +6,8 @@ import { codeIdentity } from "../../bundle/code-identity.ts";
 import { readInputFile } from "../../platform/node/scenario-file.ts";
 import { simulateJobStepwise } from "../../platform/node/simulate-job.ts";
 import { ThreadPool } from "../../platform/node/thread-pool.ts";
-import type { ProtocolTrials } from "../../run/result.ts";
-import { runToEnd } from "../../run/slices.ts";
+import { runToEnd } from "../../run/base/slices.ts";
+import type { ProtocolTrials } from "../../run/result/result.ts";
 import { failedJob, type SimulationOutcome, type TrialJob, type TrialResult } from "../../study/job.ts";
 import { type PlannedJob, type TrialSource, trialRounds } from "./trial-rounds.ts";
 

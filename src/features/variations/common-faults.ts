@@ -2,7 +2,7 @@
 
 import { streamKey, uniform } from "../../../models/base/random.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { FaultName } from "../../run/common-faults/fault-impact.ts";
+import type { FaultName } from "../../run/result/fault-impact.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 
 /** A common fault in scenario form. */

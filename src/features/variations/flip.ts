@@ -3,9 +3,9 @@
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { requireOpened, ScenarioError } from "../../platform/node/load-scenario.ts";
 import type { OpenResult } from "../../platform/node/scenario-file.ts";
-import { type AssumedFigure, findAssumedFigures } from "../../run/setup/assumed-figures.ts";
-import { build } from "../../run/setup/build.ts";
-import { SetupError } from "../../run/setup/setup-error.ts";
+import { SetupError } from "../../run/base/setup-error.ts";
+import { type AssumedFigure, findAssumedFigures } from "../../run/build/assumed-figures.ts";
+import { build } from "../../run/build/build.ts";
 import { isWithin } from "../../scenario/network-overrides.ts";
 import { problemAt } from "../../scenario/problem.ts";
 import type { SweptAxis } from "../../scenario/sweep/axis.ts";

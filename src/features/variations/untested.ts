@@ -1,13 +1,13 @@
 /** Finds the conditions whose runs would not test what they state. */
 
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
-import { breaksRoutes } from "../../run/common-faults/relay-loss.ts";
-import { type BuiltScenario, build, networkOf } from "../../run/setup/build.ts";
-import type { FileTexts } from "../../run/setup/file-texts.ts";
-import { needsRoutes } from "../../run/setup/network-plan.ts";
-import type { BuiltProtocol } from "../../run/setup/protocol.ts";
-import { SetupError } from "../../run/setup/setup-error.ts";
-import { findUnusedSettings } from "../../run/setup/unused-settings.ts";
+import { SetupError } from "../../run/base/setup-error.ts";
+import { type BuiltScenario, build, networkOf } from "../../run/build/build.ts";
+import type { BuiltProtocol } from "../../run/build/protocol.ts";
+import { findUnusedSettings } from "../../run/checks/unused-settings.ts";
+import { needsRoutes } from "../../run/plan/network-plan.ts";
+import type { FileTexts } from "../../run/site/file-texts.ts";
+import { breaksRoutes } from "../../run/site/relay-loss.ts";
 import { isWithin, scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { type Condition, losesRelay } from "./conditions.ts";

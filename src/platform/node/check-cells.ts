@@ -1,8 +1,8 @@
 /** Finds the invalid cells of a sweep without simulating: loads each, and sets up its network and protocols. */
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
-import { checkMemory, estimateMemory, type MemoryNeed } from "../../run/diagnoses/memory.ts";
-import { build } from "../../run/setup/build.ts";
-import { SetupError } from "../../run/setup/setup-error.ts";
+import { SetupError } from "../../run/base/setup-error.ts";
+import { build } from "../../run/build/build.ts";
+import { checkMemory, estimateMemory, type MemoryNeed } from "../../run/build/memory.ts";
 import { formatProblem, inCell, type ScenarioProblem } from "../../scenario/problem.ts";
 import { simulatingOutOfRange } from "../../scenario/resolved.ts";
 import { type Cell, countCells, firstCell, firstCells, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";

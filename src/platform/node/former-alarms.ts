@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
-import { precedes } from "../../run/result-changes.ts";
+import { precedes } from "../../run/result/result-changes.ts";
 import {
   CHECKPOINT_FILE,
   MANIFEST_FILE,

@@ -1,8 +1,8 @@
 /** Converts the result of a job's run into the outcomes and metadata that a study stores. */
 
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
-import { isNodeDiagnostic } from "../../run/diagnoses/diagnosis.ts";
-import type { RunResult } from "../../run/result.ts";
+import { isNodeDiagnostic } from "../../run/base/diagnosis.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import {
   filterColumns,
   type JobArm,

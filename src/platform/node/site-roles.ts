@@ -3,11 +3,11 @@
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { readTopologyNodeNames } from "../../../models/topology/file-topology.ts";
-import type { FileTexts } from "../../run/setup/file-texts.ts";
-import { buildNodeSources } from "../../run/setup/node-sources.ts";
-import { SetupError } from "../../run/setup/setup-error.ts";
-import { readSiteHeaders } from "../../run/setup/site-names.ts";
-import { type StatedRoles, statedRoles } from "../../run/setup/stated-roles.ts";
+import { SetupError } from "../../run/base/setup-error.ts";
+import type { FileTexts } from "../../run/site/file-texts.ts";
+import { buildNodeSources } from "../../run/site/node-sources.ts";
+import { readSiteHeaders } from "../../run/site/site-names.ts";
+import { type StatedRoles, statedRoles } from "../../run/site/stated-roles.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 

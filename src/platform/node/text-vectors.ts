@@ -10,7 +10,7 @@ import {
 } from "../../../models/encoder/text-network.ts";
 import type { NetworkRunner } from "../../addons/addon.ts";
 import { networkRunner } from "../../addons/assembled.ts";
-import { withSetupErrors } from "../../run/setup/setup-error.ts";
+import { withSetupErrors } from "../../run/base/setup-error.ts";
 import { VECTORS_FILE } from "../../run/store/result-folder.ts";
 import {
   addVectors,

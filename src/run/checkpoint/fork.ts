@@ -13,11 +13,11 @@ import { REDEFINABLE_SETTINGS } from "../../scenario/description.ts";
 import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { buildEvaluationSetup } from "../estimates/evaluation-setup.ts";
-import { type BuiltScenario, build, joinParts } from "../setup/build.ts";
-import type { FileTexts } from "../setup/file-texts.ts";
-import { buildProtocol } from "../setup/protocol.ts";
-import { SetupError } from "../setup/setup-error.ts";
+import { SetupError } from "../base/setup-error.ts";
+import { type BuiltScenario, build, joinParts } from "../build/build.ts";
+import { buildProtocol } from "../build/protocol.ts";
+import { buildEvaluationSetup } from "../plan/evaluation-setup.ts";
+import type { FileTexts } from "../site/file-texts.ts";
 
 /**
  * Protocol settings that can change on a running node, because nothing in flight or negotiated depends on them. This excludes vector

@@ -2,8 +2,8 @@
 
 import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
-import { CONGESTION_LOAD, computeChannelLoad } from "../metrics/channel-load.ts";
-import type { TrafficCounters } from "../metrics/traffic-counters.ts";
+import { CONGESTION_LOAD, computeChannelLoad } from "../recorders/channel-load.ts";
+import type { TrafficCounters } from "../recorders/traffic-counters.ts";
 
 /** DIS are blamed once their strobes would take this share of all transmitting time; the DIOs that they trigger come on top. Our choice. */
 const DIS_SHARE = 0.25;

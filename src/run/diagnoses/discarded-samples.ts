@@ -1,13 +1,13 @@
 /** Diagnoses samples of events that the minimum interval between reports discarded. */
 
 import { formatNameList } from "../../../models/base/text-format.ts";
-import { lastStartedIndex } from "../estimates/detection.ts";
-import { rulesFor } from "../estimates/evaluation-rules.ts";
-import { EventFinder, GroundTruth } from "../estimates/ground-truth.ts";
-import type { IndexSet } from "../metrics/index-set.ts";
-import type { RunRecord } from "../metrics/run-record.ts";
-import type { BuiltWorld } from "../setup/world.ts";
-import { diagnoseNodes, type NodeDiagnostic } from "./diagnosis.ts";
+import { diagnoseNodes, type NodeDiagnostic } from "../base/diagnosis.ts";
+import type { IndexSet } from "../base/index-set.ts";
+import type { BuiltWorld } from "../build/world.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
+import { lastStartedIndex } from "../truth/detection.ts";
+import { rulesFor } from "../truth/evaluation-rules.ts";
+import { EventFinder, GroundTruth } from "../truth/ground-truth.ts";
 
 /** Warns if a sample of an event passed its node's filter, but a newer one superseded it while it was held. */
 export function diagnoseDiscardedSamples(built: BuiltWorld, record: RunRecord): NodeDiagnostic[] {

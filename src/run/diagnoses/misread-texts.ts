@@ -2,7 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { quotedText } from "../../../models/base/text-table.ts";
-import type { Understanding } from "../estimates/understanding.ts";
+import type { Understanding } from "../evaluation/understanding.ts";
 
 /** The confusions that a run keeps. Our choice. */
 export const CONFUSIONS_MAX = 10;

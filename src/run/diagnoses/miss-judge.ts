@@ -9,12 +9,12 @@ import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts"
 import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { World } from "../../../sim/world.ts";
-import { CONGESTION_LOAD, computeChannelLoad } from "../metrics/channel-load.ts";
-import type { LossKind, LossRecord } from "../metrics/loss-record.ts";
-import type { RunRecord } from "../metrics/run-record.ts";
+import type { BuiltProtocol } from "../build/protocol.ts";
 import type { SettledFlow } from "../metrics/settling.ts";
-import type { BuiltProtocol } from "../setup/protocol.ts";
-import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { CONGESTION_LOAD, computeChannelLoad } from "../recorders/channel-load.ts";
+import type { LossKind, LossRecord } from "../recorders/loss-record.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
+import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
 import { forwardingTests } from "./hop-limit.ts";
 
 /** A message counts as under way for at least this long, beside strobes and slow frames. Our choice. */

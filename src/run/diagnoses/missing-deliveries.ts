@@ -2,9 +2,9 @@
 
 import { avalanche } from "../../../models/base/random.ts";
 import { sumOf } from "../../../models/base/sums.ts";
-import { reportsIncidents } from "../estimates/incidents.ts";
+import { NOTABLE_SHARE } from "../base/diagnosis.ts";
+import { reportsIncidents } from "../evaluation/incidents.ts";
 import { countInFlight, countSettledFlows, type SettledFlow } from "../metrics/settling.ts";
-import { NOTABLE_SHARE } from "./diagnosis.ts";
 import { type Miss, type MissCause, MissJudge, type RecordedRun, rankCauses } from "./miss-judge.ts";
 
 /** Causes are sought if more than this share of the deliveries is missing. Our choice. */

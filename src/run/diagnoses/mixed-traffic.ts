@@ -5,10 +5,10 @@ import { formatInUnit } from "../../../models/base/durations.ts";
 import { formatShare } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
-import { computeQuantiles, NumberColumn } from "../metrics/number-column.ts";
-import type { RunRecord } from "../metrics/run-record.ts";
+import { computeQuantiles, NumberColumn } from "../base/number-column.ts";
+import type { BuiltWorld } from "../build/world.ts";
 import { settlingTimeUs } from "../metrics/settling.ts";
-import type { BuiltWorld } from "../setup/world.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
 import { LOST_MESSAGES_MIN } from "./silent-nodes.ts";
 
 /** A kind is much worse if its median latency is this multiple of the pooled one. Our choice. */

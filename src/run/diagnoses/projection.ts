@@ -3,10 +3,10 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import type { Fact } from "../../../sim/host.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import type { NodeLifetimes } from "../energy/battery-lifetime.ts";
 import type { FollowedLife } from "../life/follow-life.ts";
-import type { NodeLifetimes } from "../metrics/battery-lifetime.ts";
 import type { RunTotals } from "../metrics/run-totals.ts";
-import type { Recorder } from "../recorder.ts";
+import type { Recorder } from "../recorders/recorder.ts";
 
 /** Finds out whether any node depends on a battery-powered relay. */
 export class RelayRecord implements Recorder {

@@ -7,9 +7,9 @@ import { RPL_DEFAULTS } from "../../../sim/net/rpl/settings.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { type LifetimeInput, nodeLifetimeDays } from "../metrics/battery-lifetime.ts";
-import { routingBytesIn } from "../metrics/layer-breakdown.ts";
-import { lifetimeInput, type WarmupTotals } from "../metrics/node-energy.ts";
+import { type LifetimeInput, nodeLifetimeDays } from "../energy/battery-lifetime.ts";
+import { lifetimeInput, type WarmupTotals } from "../energy/node-energy.ts";
+import { routingBytesIn } from "../recorders/layer-breakdown.ts";
 
 /** A timer that is still slowing down after the warm-up. */
 export interface SlowingTimer {

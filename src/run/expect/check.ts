@@ -4,7 +4,7 @@ import { formatCountOf } from "../../../models/base/number-format.ts";
 import { absenceOf, isNeverProjected, RAW } from "../metrics/metric-columns.ts";
 import { limitedPaths, metricValue } from "../metrics/metric-value.ts";
 import { DOWNTIME, isRecorded } from "../metrics/registry.ts";
-import type { CheckedExpectation, FoundValue } from "../result.ts";
+import type { CheckedExpectation, FoundValue } from "../result/result.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
 import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
 import { findLackingMultiple } from "./short-runs.ts";

@@ -3,9 +3,9 @@
 import { joinList } from "../../../models/base/text-format.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { describeValue } from "../../scenario/value-error.ts";
+import { isWritten } from "../checks/unused-settings.ts";
 import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
-import type { VerdictSettings } from "../result.ts";
-import { isWritten } from "../setup/unused-settings.ts";
+import type { VerdictSettings } from "../result/result.ts";
 import {
   contextError,
   type Expectation,

@@ -6,7 +6,7 @@ import type { Fact, Protocol } from "../../../sim/host.ts";
 import type { Verdict } from "../../../sim/node/assertions.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
 import { isRepeat, probeFaults, repeatSamples } from "./probe.ts";
 import { areDecisive } from "./properties.ts";
 import { CONFIRMATIONS, MIN_MESSAGES, type WorldFactory } from "./recovery.ts";

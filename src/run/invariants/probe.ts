@@ -4,7 +4,7 @@ import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { SensorFault } from "../../../sim/faults/fault.ts";
 import { NO_SAMPLE } from "../../../sim/host.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { HEALTHY_SENSOR } from "../setup/faults.ts";
+import { HEALTHY_SENSOR } from "../site/faults.ts";
 
 /** Readings that swing by more than a deadband exceed it from any reference once they are doubled. Own choice: twice that. */
 const PROBE_GAIN = 4;

@@ -1,7 +1,7 @@
 /** Sums up a protocol's own assertions at the end of a checked run. */
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Assertions, Verdict, Wait } from "../../../sim/node/assertions.ts";
-import type { ProtocolResult } from "../result.ts";
+import type { ProtocolResult } from "../result/result.ts";
 import { formatClock } from "../text/time-format.ts";
 
 /** The fields of a result. If an `always` and an `eventually` share a name, the worse verdict counts. */

@@ -6,8 +6,8 @@ import type { SessionEvent } from "../../../sim/host.ts";
 import { type FrameOutcome, generalOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
-import type { TimedCallback } from "../slices.ts";
+import type { TimedCallback } from "../base/slices.ts";
+import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
 import { isRepeat } from "./probe.ts";
 
 /** A condition counts as lasting if it holds in each of so many parts of the window. Own choice: more than one exchange spans. */

@@ -12,7 +12,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { HEALTHY_SENSOR } from "../setup/faults.ts";
+import { HEALTHY_SENSOR } from "../site/faults.ts";
 import { formatClock } from "../text/time-format.ts";
 import { probedNodes, probeFaults } from "./probe.ts";
 import { EVERY_PART, PARTS, RecoveryWindow } from "./recovery-window.ts";

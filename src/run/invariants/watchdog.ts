@@ -3,8 +3,8 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import { SetupError } from "../base/setup-error.ts";
 import { AbortedRunError, inputErrorLines, ObserverError } from "../input-error.ts";
-import { SetupError } from "../setup/setup-error.ts";
 import { formatClock } from "../text/time-format.ts";
 
 /** Own choice: rare enough to cost nothing. */

@@ -2,8 +2,8 @@
 
 import { US_PER_DAY } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
-import type { NodeLifetimes } from "../metrics/battery-lifetime.ts";
-import { type LifetimeBasis, projectLifetimes } from "../metrics/node-energy.ts";
+import type { NodeLifetimes } from "../energy/battery-lifetime.ts";
+import { type LifetimeBasis, projectLifetimes } from "../energy/node-energy.ts";
 import type { ServiceRecord } from "./service-record.ts";
 
 /** Times are calendar days. */

@@ -1,7 +1,8 @@
 /** Decides whether a node lost something to a fault: a message, its state, its route or its session. */
-import type { Disturbance } from "../setup/faults.ts";
+
+import type { Contact, Silence } from "../recorders/recovery-record.ts";
+import type { Disturbance } from "../site/faults.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
-import type { Contact, Silence } from "./recovery-record.ts";
 
 /** Whether a silence of a contact follows a loss to one of the faults that end in it, given by its index. */
 export type LossTest = (own: Contact, control: Contact, silence: Silence, fault: number) => boolean;

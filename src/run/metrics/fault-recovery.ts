@@ -3,14 +3,14 @@ import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { Protocol, ProtocolNeeds } from "../../../sim/host.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import type { RecoveryPlan } from "../setup/faults.ts";
-import { isInReach, type NearbySubscriptions, sortedIndexOf } from "../setup/nearby-subscriptions.ts";
-import { NOT_A_SUBSCRIBER } from "../setup/subscribers.ts";
+import { ANY_RECEIVER, RecoveryRecord } from "../recorders/recovery-record.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
+import { createSplitTest, findUnrouted, isSevering } from "../recorders/severed-paths.ts";
+import type { RecoveryPlan } from "../site/faults.ts";
+import { isInReach, type NearbySubscriptions, sortedIndexOf } from "../site/nearby-subscriptions.ts";
+import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
 import { createLossTest, type LossTest } from "./fault-losses.ts";
-import { ANY_RECEIVER, RecoveryRecord } from "./recovery-record.ts";
-import type { RunRecord } from "./run-record.ts";
 import { settlingTimeUs } from "./settling.ts";
-import { createSplitTest, findUnrouted, isSevering } from "./severed-paths.ts";
 
 export interface Recovery {
   /** Longest time from a fault's end until a node is heard again, µs; 0 if nothing was lost, `undefined` if a node never recovered or no fault ended. */

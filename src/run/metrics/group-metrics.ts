@@ -2,11 +2,11 @@
 
 import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
-import { type NodeLifetimes, networkLife, networkLifetimeDays } from "./battery-lifetime.ts";
-import type { GroupMetrics, MetricValueTypes } from "./metric-types.ts";
-import { nodeEnergyByState, worstCaseLifetimeInput } from "./node-energy.ts";
-import { computeQuantiles } from "./number-column.ts";
-import type { RunRecord } from "./run-record.ts";
+import type { GroupMetrics, MetricValueTypes } from "../base/metric-types.ts";
+import { computeQuantiles } from "../base/number-column.ts";
+import { type NodeLifetimes, networkLife, networkLifetimeDays } from "../energy/battery-lifetime.ts";
+import { nodeEnergyByState, worstCaseLifetimeInput } from "../energy/node-energy.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
 import type { SettledFlow } from "./settling.ts";
 import { type Credit, measureRates } from "./throughput.ts";
 

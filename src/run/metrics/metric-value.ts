@@ -1,8 +1,8 @@
 /** The one reader of a run's metrics. It applies their declarations, so that every output gives a metric the same value. */
 
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
+import type { StoredCounts } from "../base/metric-types.ts";
 import { absenceOf, declarationOf, metricColumn, RAW, splitGroupPath } from "./metric-columns.ts";
-import type { StoredCounts } from "./metric-types.ts";
 import { countRunMisses } from "./miss-count.ts";
 import { ALARM_DELAY, MESSAGES_SAVED, MISSED_ALARMS } from "./registry.ts";
 

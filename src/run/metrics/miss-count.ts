@@ -1,5 +1,5 @@
 /** Extracts the number of missed events from a run's metrics. */
-import type { Metrics } from "../result.ts";
+import type { Metrics } from "../result/result.ts";
 
 /** `missed` out of `total` events. */
 export interface RunMisses {

@@ -1,5 +1,5 @@
 import type { World } from "../../../sim/world.ts";
-import type { RunRecord } from "./run-record.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
 
 const BLOCK_SAMPLES = 4096;
 

@@ -3,17 +3,14 @@
 import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { subscriberCount } from "../setup/subscribers.ts";
+import type { EnergyByState } from "../base/metric-types.ts";
 import {
   firstDeadCurrentA,
   type LifetimeInput,
   networkLife,
   networkLifetimeDays,
   steadyCurrentA,
-} from "./battery-lifetime.ts";
-import { computeChannelLoad } from "./channel-load.ts";
-import type { EnergyByState } from "./metric-types.ts";
-import { countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
+} from "../energy/battery-lifetime.ts";
 import {
   acceleratorJ,
   lifetimeInput,
@@ -22,8 +19,11 @@ import {
   projectLifetimes,
   type WarmupTotals,
   worstCaseLifetimeInput,
-} from "./node-energy.ts";
-import type { RunRecord } from "./run-record.ts";
+} from "../energy/node-energy.ts";
+import { computeChannelLoad } from "../recorders/channel-load.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
+import { subscriberCount } from "../site/subscribers.ts";
+import { countMissedAnomalies, samplesTaken } from "./missed-anomalies.ts";
 import { countInFlight, countSettledFlows } from "./settling.ts";
 import { findWorstNode, withUnheardNodes } from "./worst-node.ts";
 

@@ -4,8 +4,8 @@
  */
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { computeQuantiles } from "./number-column.ts";
-import type { RunRecord } from "./run-record.ts";
+import { computeQuantiles } from "../base/number-column.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
 
 /** The part of a world that is read. */
 interface SettlingWorld {

@@ -2,7 +2,7 @@
 
 import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
-import type { StartupRecord } from "./startup-cost.ts";
+import type { StartupRecord } from "../recorders/startup-cost.ts";
 
 export interface StartupStep {
   readonly reason:

@@ -6,10 +6,10 @@ import { BITS_PER_BYTE, US_PER_S } from "../../../models/base/units.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
-import { type MetricValueTypes, TENTHS } from "./metric-types.ts";
+import { type MetricValueTypes, TENTHS } from "../base/metric-types.ts";
+import { type PayloadRecord, poolGateways } from "../recorders/payload-record.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
 import { samplesTaken } from "./missed-anomalies.ts";
-import { type PayloadRecord, poolGateways } from "./payload-record.ts";
-import type { RunRecord } from "./run-record.ts";
 
 /** Sums the airtime of the data frames that begin after the warm-up, and of those among them that were received. */
 export class AirtimeRecord implements Observer {

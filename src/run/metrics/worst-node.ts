@@ -3,8 +3,8 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
 import { upperShareBound } from "../statistics/share-bound.ts";
-import type { RunRecord } from "./run-record.ts";
 import type { SettledFlow } from "./settling.ts";
 
 /** The probability that sampling alone puts the bound below every node's true PDR. */

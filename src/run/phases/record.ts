@@ -1,14 +1,14 @@
 import { World } from "../../../sim/world.ts";
+import { runInSlices, SLICES, type TimedCallback } from "../base/slices.ts";
+import { type BuiltScenario, partOf } from "../build/build.ts";
+import type { BuiltProtocol } from "../build/protocol.ts";
+import type { BuiltWorld } from "../build/world.ts";
 import { Invariants } from "../invariants/invariants.ts";
 import { RecoveryMeter } from "../metrics/fault-recovery.ts";
-import type { ProtocolRunOptions } from "../protocol-run-options.ts";
-import type { Recorder } from "../recorder.ts";
-import { type BuiltScenario, partOf } from "../setup/build.ts";
-import type { LifePlan } from "../setup/life-plan.ts";
-import { checkMessageCount } from "../setup/node-sources.ts";
-import type { BuiltProtocol } from "../setup/protocol.ts";
-import type { BuiltWorld } from "../setup/world.ts";
-import { runInSlices, SLICES, type TimedCallback } from "../slices.ts";
+import type { LifePlan } from "../plan/life-plan.ts";
+import type { Recorder } from "../recorders/recorder.ts";
+import { checkMessageCount } from "../site/node-sources.ts";
+import type { ProtocolRunOptions } from "./protocol-run-options.ts";
 import { createRecorders, type Recorders } from "./recorders.ts";
 
 /** One protocol in its world, with all that watches it. */

@@ -1,29 +1,29 @@
+import type { BuiltProtocol } from "../build/protocol.ts";
+import type { BuiltWorld } from "../build/world.ts";
 import { RelayRecord } from "../diagnoses/projection.ts";
 import { observeTrickle, type TrickleRecord } from "../diagnoses/trickle.ts";
-import { EstimateRecord } from "../estimates/estimate-record.ts";
 import { ServiceRecord } from "../life/service-record.ts";
-import { AlignmentRecord } from "../metrics/alignment-record.ts";
 import type { RecoveryMeter } from "../metrics/fault-recovery.ts";
-import { GuardRecord } from "../metrics/guard-share.ts";
-import { LossRecord } from "../metrics/loss-record.ts";
-import { watchOverload } from "../metrics/overload-watch.ts";
-import { PayloadRecord } from "../metrics/payload-record.ts";
-import { CoherenceRecord } from "../metrics/phase-coherence.ts";
-import { RadioRecord } from "../metrics/radio-activity.ts";
-import { RecordedValues } from "../metrics/recorded-values.ts";
-import type { RecoveryRecord } from "../metrics/recovery-record.ts";
-import { RunRecord } from "../metrics/run-record.ts";
-import { SetUpRecord } from "../metrics/setup-overhead.ts";
-import { StartupRecord } from "../metrics/startup-cost.ts";
 import { AirtimeRecord } from "../metrics/throughput.ts";
-import type { Observation, ProtocolRunOptions } from "../protocol-run-options.ts";
-import type { Recorder } from "../recorder.ts";
-import type { LifePlan } from "../setup/life-plan.ts";
-import type { BuiltProtocol } from "../setup/protocol.ts";
-import type { BuiltWorld } from "../setup/world.ts";
+import type { LifePlan } from "../plan/life-plan.ts";
+import { AlignmentRecord } from "../recorders/alignment-record.ts";
+import { EstimateRecord } from "../recorders/estimate-record.ts";
+import { GuardRecord } from "../recorders/guard-share.ts";
+import { LossRecord } from "../recorders/loss-record.ts";
+import { watchOverload } from "../recorders/overload-watch.ts";
+import { PayloadRecord } from "../recorders/payload-record.ts";
+import { CoherenceRecord } from "../recorders/phase-coherence.ts";
+import { RadioRecord } from "../recorders/radio-activity.ts";
+import { RecordedValues } from "../recorders/recorded-values.ts";
+import type { Recorder } from "../recorders/recorder.ts";
+import type { RecoveryRecord } from "../recorders/recovery-record.ts";
+import { RunRecord } from "../recorders/run-record.ts";
+import { SetUpRecord } from "../recorders/setup-overhead.ts";
+import { StartupRecord } from "../recorders/startup-cost.ts";
+import { observeTexts, type TextRecord } from "../recorders/text-decisions.ts";
 import type { EventRows } from "../tables/event-tables.ts";
 import type { RunCollector } from "../tables/run-collector.ts";
-import { observeTexts, type TextRecord } from "../text-decisions.ts";
+import type { Observation, ProtocolRunOptions } from "./protocol-run-options.ts";
 
 /** Each field is a {@link Recorder}, or `undefined` where the run does not need it. */
 export type Recorders = {

@@ -1,6 +1,6 @@
 /** Completes the filters that an earlier version stored. */
 
-import type { RunFilter } from "../stated-settings.ts";
+import type { RunFilter } from "../result/stated-settings.ts";
 
 /** The settings of an encoder, with the defaults filled in. */
 export interface StoredEncoder {

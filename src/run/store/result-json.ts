@@ -1,5 +1,5 @@
 /** JSON encoding of results. Infinity is stored as null, like undefined values. */
-import type { Life, Metrics, RunResult } from "../result.ts";
+import type { Life, Metrics, RunResult } from "../result/result.ts";
 
 /** Formats indented JSON with a final newline. */
 export function formatJsonDocument(content: object): string {

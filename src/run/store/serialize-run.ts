@@ -1,5 +1,5 @@
 /** Serialises a run into the files of its result folder. */
-import type { RunResult } from "../result.ts";
+import type { RunResult } from "../result/result.ts";
 import type { RunTables, TableName } from "../tables/table-schemas.ts";
 import type { Manifest } from "./manifest.ts";
 import {

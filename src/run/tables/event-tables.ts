@@ -5,8 +5,8 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { NO_SAMPLE } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { NumberColumn } from "../metrics/number-column.ts";
-import type { RunRecord } from "../metrics/run-record.ts";
+import { NumberColumn } from "../base/number-column.ts";
+import type { RunRecord } from "../recorders/run-record.ts";
 import type { TableBuilder } from "./table-builder.ts";
 
 /** Per protocol and table. Our choice: writing that many takes a few seconds. */

@@ -3,8 +3,8 @@
 import { meanOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { totalBatteryEnergyJ } from "../metrics/energy-timeline.ts";
-import type { Recorder } from "../recorder.ts";
+import { totalBatteryEnergyJ } from "../recorders/energy-timeline.ts";
+import type { Recorder } from "../recorders/recorder.ts";
 import { EventRows } from "./event-tables.ts";
 
 /** Counters indexed by node or by interval. */

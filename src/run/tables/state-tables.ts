@@ -3,12 +3,12 @@
 import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import type { EstimateRecord } from "../estimates/estimate-record.ts";
-import { SHOWN_SLOT } from "../estimates/evaluate.ts";
-import { isSubscribed } from "../estimates/evaluated-subscribers.ts";
-import { stateChanges } from "../estimates/state-changes.ts";
-import type { BuiltWorld } from "../setup/world.ts";
+import type { BuiltWorld } from "../build/world.ts";
+import { SHOWN_SLOT } from "../evaluation/evaluate.ts";
+import type { EstimateRecord } from "../recorders/estimate-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
+import { isSubscribed } from "../truth/evaluated-subscribers.ts";
+import { stateChanges } from "../truth/state-changes.ts";
 import { TableBuilder } from "./table-builder.ts";
 import type { Table } from "./table-schemas.ts";
 

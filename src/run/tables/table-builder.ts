@@ -1,5 +1,5 @@
 /** Builds a column-oriented table row by row. */
-import { NumberColumn } from "../metrics/number-column.ts";
+import { NumberColumn } from "../base/number-column.ts";
 import { TABLES, type Table, type TableName } from "./table-schemas.ts";
 
 /** One row; NaN stands for undefined. */

@@ -1,7 +1,7 @@
 /** Time series of ground truth and estimates for selected nodes, downsampled for plotting. */
 
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { EstimateRow, Evaluation, StepRow } from "../estimates/evaluation-result.ts";
+import type { EstimateRow, Evaluation, StepRow } from "../evaluation/evaluation-result.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { TableBuilder } from "./table-builder.ts";
 import type { RunTables } from "./table-schemas.ts";

@@ -1,7 +1,7 @@
 /** The errors of followed lives against direct simulation. */
 import type { Settings } from "../../scenario/resolved.ts";
-import { findDirectSpan } from "../setup/life-plan.ts";
-import { findMobility } from "../setup/movement.ts";
+import { findDirectSpan } from "../plan/life-plan.ts";
+import { findMobility } from "../site/movement.ts";
 
 /** The largest error that `npm run bench -- life` has shown in any version, rounded up; docs/models/validation.md has the table. */
 export const SKIP_ERRORS = { steady: 0.02, rpl: 0.13, moving: 0.07, fading: 0.07, faults: 0.08 } as const;

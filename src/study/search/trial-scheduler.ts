@@ -3,7 +3,7 @@
  * Idle workers run speculative jobs, which a search expects to ask for. Their results stay here until it does, so they change no step.
  */
 
-import type { SearchFigures } from "../../run/protocol-run.ts";
+import type { SearchFigures } from "../../run/phases/protocol-run.ts";
 import { endedAfter, type TrialJob, type TrialResult } from "../job.ts";
 import type { Executor } from "../runner.ts";
 

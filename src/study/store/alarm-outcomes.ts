@@ -3,7 +3,7 @@
  * delays.
  */
 import { crc32 } from "node:zlib";
-import type { AlarmOutcome } from "../../run/result.ts";
+import type { AlarmOutcome } from "../../run/result/result.ts";
 import { corruptStoreError } from "./checksums.ts";
 import type { StoreConnection } from "./store-connection.ts";
 

@@ -1,6 +1,6 @@
 /** Finds what the extra bytes on air of a pair's costlier side are for. */
 
-import { BYTE_PURPOSES, type BytePurpose } from "../../run/metrics/metric-types.ts";
+import { BYTE_PURPOSES, type BytePurpose } from "../../run/base/metric-types.ts";
 import { diagnosticsOfArms } from "../diagnostics.ts";
 import { estimateMetric } from "../estimate.ts";
 import type { Arm, Study } from "../study.ts";

@@ -3,8 +3,8 @@
 import { ln } from "../../../models/base/maths.ts";
 import { medianOf } from "../../../models/base/median.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import type { Footing } from "../../run/footing.ts";
-import type { ProtocolResult } from "../../run/result.ts";
+import type { Footing } from "../../run/result/footing.ts";
+import type { ProtocolResult } from "../../run/result/result.ts";
 import { protocolFamily } from "../candidates.ts";
 import { type Arm, completedRuns, type Measures, parametersOf, type Study } from "../study.ts";
 import { kindOf, parseSweptValue } from "../swept-values.ts";
@@ -79,4 +79,4 @@ export function findUnlike(a: ArmFooting, b: ArmFooting, advantage?: number): re
   );
 }
 
-export { isFilteredByMeaning } from "../../run/setup/inactive-settings.ts";
+export { isFilteredByMeaning } from "../../run/checks/inactive-settings.ts";

@@ -1,6 +1,6 @@
 /** Finds whether idle listening takes most of every row's energy, and the settings on which it depends. */
 
-import { idleListeningWarnings, minIdleShare } from "../../run/metrics/idle-listening-warning.ts";
+import { idleListeningWarnings, minIdleShare } from "../../run/diagnoses/idle-listening-warning.ts";
 import { completedRuns, type Study } from "../study.ts";
 import { type ArmFooting, footingOf } from "./footing.ts";
 

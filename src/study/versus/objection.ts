@@ -1,8 +1,8 @@
 /** The one condition for claiming a gain: both sides are known to do the job, on the same uncongested link. */
 
-import { CONGESTION_LOAD } from "../../run/metrics/channel-load.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { MESSAGES_SAVED, MISSED_ALARMS, MISSED_ALL_CLEARS } from "../../run/metrics/registry.ts";
+import { CONGESTION_LOAD } from "../../run/recorders/channel-load.ts";
 import { type DecisionEntry, PDR_METRICS, writtenLimits } from "../conclusion/index.ts";
 import { chooseErrorMetric } from "../error-metric.ts";
 import { estimateMetric, type RunQuantity, valuesBySeed } from "../estimate.ts";

@@ -1,6 +1,6 @@
 /** Compares filters of texts, by the messages that they save at equal losses of alarms and all-clears. */
 
-import { MAX_ALARMS } from "../../run/estimates/alarm-outcomes.ts";
+import { MAX_ALARMS } from "../../run/evaluation/alarm-outcomes.ts";
 import { MESSAGES_SAVED, MISSED_ALARMS, MISSED_ALL_CLEARS, UNDERSTOOD } from "../../run/metrics/registry.ts";
 import { estimateMetric } from "../estimate.ts";
 import { missStatistics } from "../missed-alarms.ts";

@@ -1,7 +1,7 @@
 /** Networks on which a followed life is compared with direct simulation, and that comparison. */
 import { join } from "node:path";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
-import type { Metrics } from "../../run/result.ts";
+import type { Metrics } from "../../run/result/result.ts";
 import { run } from "../../run/run.ts";
 import { root } from "../project.ts";
 import { cpuSeconds } from "./measure.ts";

@@ -1,6 +1,6 @@
 import { run } from "../../features/run/run.ts";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
-import type { Metrics } from "../../run/result.ts";
+import type { Metrics } from "../../run/result/result.ts";
 import { fileOfShipped } from "../scenarios.ts";
 import { numberOf, optionsOf } from "./options.ts";
 

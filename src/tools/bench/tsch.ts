@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { sumBy } from "../../../models/base/sums.ts";
 import { temporaryFolder } from "../../bundle/folders.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { root } from "../project.ts";
 import { numberOf, optionsOf, refuse } from "./options.ts";
 import { EDGE_FILE, edgeListText, RESULTS_FOLDER, scenarioText, type TschGrid, tschSimConfig } from "./tsch-grid.ts";

@@ -1,5 +1,5 @@
 /** The text on the versions that measured the findings, and on the corrections since. */
-import { changeText } from "../../run/result-changes.ts";
+import { changeText } from "../../run/result/result-changes.ts";
 import { listAll, table } from "./format.ts";
 import type { Stale } from "./staleness.ts";
 import { type Results, SOURCES } from "./summary.ts";

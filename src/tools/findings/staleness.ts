@@ -1,7 +1,7 @@
 /** Finds the stored results that no longer match their scenario or the models. */
 
-import { changesAffecting } from "../../run/affected-results.ts";
-import type { ResultChange } from "../../run/result-changes.ts";
+import { changesAffecting } from "../../run/result/affected-results.ts";
+import type { ResultChange } from "../../run/result/result-changes.ts";
 import { has } from "../project.ts";
 import type { Provenance } from "./definition.ts";
 import { STUDIES } from "./studies.ts";

@@ -1,6 +1,6 @@
 /** The parts of the models that a study uses. */
 import assert from "node:assert/strict";
-import { partsUsedIn } from "../../run/affected-results.ts";
+import { partsUsedIn } from "../../run/result/affected-results.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { renamePath } from "../../platform/node/fs-helpers.ts";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
-import { type ResultChange, scopedChangesSince } from "../../run/result-changes.ts";
+import { type ResultChange, scopedChangesSince } from "../../run/result/result-changes.ts";
 import { VERSION } from "../../run/version.ts";
 import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { hashData } from "../../study/store/canonical-json.ts";

@@ -4,9 +4,9 @@ import type { Host, Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import type { RunResult } from "../../run/result.ts";
+import { build } from "../../run/build/build.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { run } from "../../run/run.ts";
-import { build } from "../../run/setup/build.ts";
 import { builtInScenario } from "../../scenario/load.ts";
 
 /**

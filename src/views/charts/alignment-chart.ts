@@ -3,7 +3,7 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** Charts the share of aligned nodes over time, one line per protocol that aligns. */

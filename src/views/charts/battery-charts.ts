@@ -3,7 +3,7 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { chooseTimeUnit, groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { type Line, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { chooseCostMetric, DAYS_PER_YEAR, LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";

@@ -19,7 +19,7 @@ import {
 import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
 import { printable } from "../../../reports/terminal-text.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
-import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result.ts";
+import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { ignoresBatteries, poseQuestion } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";

@@ -3,7 +3,7 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { chooseTimeUnit, groupRowIndices, joinSentences, orZero } from "../../../reports/charts/chart-values.ts";
 import { timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** Most sentences on faults in the caption. */

@@ -24,7 +24,7 @@ import {
 } from "../../../reports/charts/spec-helpers.ts";
 import { INK, SOFT_INK } from "../../../reports/charts/theme.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** Maximum number of events marked. */

@@ -18,7 +18,7 @@ import {
   vegaLiteSpec,
 } from "../../../reports/charts/spec-helpers.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** The clock's resolution; a logarithmic axis cannot show zero latency. */

@@ -2,7 +2,7 @@
 
 import { medianOf } from "../../../models/base/median.ts";
 import { groupRowIndices } from "../../../reports/charts/chart-values.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR } from "../../study/conclusion/index.ts";
 

@@ -3,7 +3,7 @@
 import { groupRowIndices, roundSignificant } from "../../../reports/charts/chart-values.ts";
 import { layOutFloors } from "../../../reports/charts/floor-layout.ts";
 import { ringLayout } from "../../../reports/charts/ring-layout.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { isFollowed } from "../conclusion/life-notes.ts";
 import { chooseLifetimeUnit, rowsByLifetime } from "./lifetimes.ts";

@@ -4,7 +4,7 @@ import { count } from "../../../models/base/number-format.ts";
 import { capital } from "../../../models/base/text-format.ts";
 import type { Chart } from "../../../reports/charts/chart.ts";
 import { joinSentences, orZero, roundSignificant } from "../../../reports/charts/chart-values.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { DAYS_PER_YEAR, ignoresBatteries, LIFE_HORIZON_YEARS } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";

@@ -6,7 +6,7 @@ import { groupRowIndices, joinSentences, orZero, roundSignificant } from "../../
 import { selectParam, vegaLiteSpec, wrappingLegend } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE } from "../../../reports/charts/theme.ts";
 import { LOG_TIME, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 const COLUMNS_MAX = 100;

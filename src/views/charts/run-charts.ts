@@ -3,7 +3,7 @@
 import type { Chart } from "../../../reports/charts/chart.ts";
 import type { NamedProtocol } from "../../../reports/protocol-names.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { rankRun } from "../conclusion/run-ranking.ts";
 import { alignmentChart } from "./alignment-chart.ts";

@@ -19,7 +19,7 @@ import {
 } from "../../../reports/charts/spec-helpers.ts";
 import { INK } from "../../../reports/charts/theme.ts";
 import { printable, truncate } from "../../../reports/terminal-text.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** Limits on the events drawn and on the characters per text. */

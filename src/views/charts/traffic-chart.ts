@@ -11,7 +11,7 @@ import {
   type TimeUnit,
 } from "../../../reports/charts/chart-values.ts";
 import { type Line, timeSeriesChart } from "../../../reports/charts/time-series-chart.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 
 /** Few enough points to be legible and to average out noise. */

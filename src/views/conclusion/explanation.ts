@@ -4,7 +4,7 @@ import { formatShare } from "../../../models/base/number-format.ts";
 import { meanOf, sumOf } from "../../../models/base/sums.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { significant } from "../../../reports/answer/cell-text.ts";
-import type { Reference, RunResult } from "../../run/result.ts";
+import type { Reference, RunResult } from "../../run/result/result.ts";
 import { type ComparedArm, type ComparedGroup, compareEntries, compareStudy } from "../../study/comparison.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";

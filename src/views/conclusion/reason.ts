@@ -3,9 +3,9 @@
 import { formatShare } from "../../../models/base/number-format.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { joinList } from "../../../models/base/text-format.ts";
-import type { BatteryDrain, FirstBattery } from "../../run/metrics/first-depleted-node.ts";
+import type { BatteryDrain, FirstBattery } from "../../run/energy/first-depleted-node.ts";
 import { DOWNTIME, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
-import type { ProtocolResult, RunResult } from "../../run/result.ts";
+import type { ProtocolResult, RunResult } from "../../run/result/result.ts";
 import {
   type CheckedLimit,
   checkLimit,

@@ -1,5 +1,5 @@
 /** The protocols of a run in the order of its charts. */
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { concludeStudy } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import type { ArmSummary } from "../protocols/arm-summary.ts";

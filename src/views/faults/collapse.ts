@@ -3,7 +3,7 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatShare, formatTwoDigits } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
-import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/common-faults/fault-impact.ts";
+import type { FaultImpactReport, ProtocolFaultImpact } from "../../run/result/fault-impact.ts";
 import { isEligible } from "../../study/conclusion/index.ts";
 import { armKey, type Study } from "../../study/study.ts";
 import { armNames } from "../protocols/arm-names.ts";

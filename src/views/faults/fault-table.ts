@@ -6,7 +6,7 @@ import { foldedTable } from "../../../reports/answer/html.ts";
 import { tableLines } from "../../../reports/answer/terminal-table.ts";
 import { type Html, html } from "../../../reports/page/html.ts";
 import { resolveTerminal } from "../../../reports/terminal-text.ts";
-import type { FaultImpact, FaultImpactReport, FaultName } from "../../run/common-faults/fault-impact.ts";
+import type { FaultImpact, FaultImpactReport, FaultName } from "../../run/result/fault-impact.ts";
 import {
   describeFault,
   FAULTS,

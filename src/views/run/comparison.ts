@@ -4,7 +4,7 @@ import type { Row } from "../../../reports/answer/answer.ts";
 import type { MetricName } from "../../run/metrics/catalogue.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import type { Metrics, RunResult } from "../../run/result.ts";
+import type { Metrics, RunResult } from "../../run/result/result.ts";
 import { hasTraffic } from "../../study/study.ts";
 import { isFollowed, markProjected } from "../conclusion/life-notes.ts";
 import { metricRows, type NumberRow } from "./row-builder.ts";

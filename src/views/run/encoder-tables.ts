@@ -2,7 +2,7 @@
 
 import { formatShareFigure } from "../../../models/base/number-format.ts";
 import { simpleTable, type Table } from "../../../reports/answer/answer.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { titleOrKey } from "../protocols/arm-names.ts";
 
 /** One table for each protocol that has `accuracyByEncoders`; a pair that was not evaluated has no value. */

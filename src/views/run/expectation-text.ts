@@ -2,7 +2,7 @@
 
 import { count, formatShare, formatShareFigure } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
-import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result.ts";
+import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result/result.ts";
 import {
   type ExpectedOfArm,
   findWorstCaseMetric,

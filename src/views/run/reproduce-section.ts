@@ -3,7 +3,7 @@
 import { simpleTable, textColumn } from "../../../reports/answer/answer.ts";
 import { foldedTable } from "../../../reports/answer/html.ts";
 import { folded, type Html, html, line } from "../../../reports/page/html.ts";
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 
 /** Matches a command whose argument is a file in the page's folder. */
 const LOCAL_FILE_COMMAND = /^resonance (run|resume) ([\w.-]+)$/;

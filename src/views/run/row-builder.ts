@@ -1,12 +1,12 @@
 /** Reads the rows that metrics declare from the results of all protocols. */
 
 import type { UnitScale } from "../../../models/base/number-format.ts";
+import type { MetricFormat } from "../../run/base/metric-types.ts";
 import { METRICS, type MetricName } from "../../run/metrics/catalogue.ts";
 import { hasRunTimeNames, RAW, rawColumn } from "../../run/metrics/metric-columns.ts";
-import type { MetricFormat } from "../../run/metrics/metric-types.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { describeMetric } from "../../run/metrics/registry.ts";
-import type { Metrics } from "../../run/result.ts";
+import type { Metrics } from "../../run/result/result.ts";
 
 export const TIME_UNITS: readonly UnitScale[] = [
   { unit: "s", perBase: 1 },

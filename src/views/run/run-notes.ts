@@ -1,5 +1,5 @@
 /** The notes on settings that accompany a run's figures. */
-import type { RunResult } from "../../run/result.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { titleOrKey } from "../protocols/arm-names.ts";
 
 /** Returns each distinct note once, prefixed by the protocols it applies to. */

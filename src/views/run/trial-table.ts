@@ -3,7 +3,7 @@
 import { type Answer, type Cell, createAnswer, type Row, type Table } from "../../../reports/answer/answer.ts";
 import { cellText } from "../../../reports/answer/cell-text.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import type { ProtocolTrials, RunResult } from "../../run/result.ts";
+import type { ProtocolTrials, RunResult } from "../../run/result/result.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { checkLimit, concludeStudy, type Decision, type Limit } from "../../study/conclusion/index.ts";
 import { estimateMetric, type RunQuantity } from "../../study/estimate.ts";

@@ -1,6 +1,6 @@
 /** Words what the extra bytes of a pair's costlier side are for. */
 
-import type { BytePurpose } from "../../run/metrics/metric-types.ts";
+import type { BytePurpose } from "../../run/base/metric-types.ts";
 import type { VersusPair } from "../../study/versus/versus.ts";
 
 const NOUNS: { readonly [purpose in BytePurpose]: string } = {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { parseMachines } from "../../../src/addons/language-models/cluster/machines.ts";
-import { createBoardLookup } from "../../../src/run/setup/board.ts";
+import { createBoardLookup } from "../../../src/run/site/board.ts";
 import { runText } from "../../support/scenarios.ts";
 
 describe("a custom computer", () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { build } from "../../../src/run/setup/build.ts";
+import { build } from "../../../src/run/build/build.ts";
 import { builtInScenario } from "../../../src/scenario/load.ts";
 
 const SITE = `title: Hall

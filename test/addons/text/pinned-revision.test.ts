@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { openScenario } from "../../../src/platform/node/scenario-file.ts";
-import { findUnusedSettings } from "../../../src/run/setup/unused-settings.ts";
+import { findUnusedSettings } from "../../../src/run/checks/unused-settings.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { selectionOverrides } from "../../../src/study/protocol-selection.ts";
 import { read, root } from "../../../src/tools/project.ts";

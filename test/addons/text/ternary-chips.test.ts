@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { workDurationUs } from "../../../models/accelerator/processor.ts";
+import { findUnusedSettings } from "../../../src/run/checks/unused-settings.ts";
 import { run } from "../../../src/run/run.ts";
-import { findUnusedSettings } from "../../../src/run/setup/unused-settings.ts";
 import { processorNamed, SUPPLY_V } from "../../../src/tools/validation/models/computing/in-catalogue.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

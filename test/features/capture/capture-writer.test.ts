@@ -9,7 +9,7 @@ import { compress } from "../../../sim/net/sixlowpan/iphc.ts";
 import { CaptureWriter } from "../../../src/features/capture/capture-writer.ts";
 import { ENCODERS } from "../../../src/features/capture/encapsulations.ts";
 import { StandInFinder } from "../../../src/features/capture/stand-ins.ts";
-import { observing } from "../../../src/run/observers.ts";
+import { observing } from "../../../src/run/phases/observers.ts";
 import { hasKind, ifKind } from "../../support/kinds.ts";
 import { runText } from "../../support/scenarios.ts";
 import { HAS_TSHARK, readFields } from "../../support/tshark.ts";

@@ -1,9 +1,9 @@
 /** A line of four nodes with the gateway in the middle. node-1 measures 50 °C, and 70 °C in minutes 5 and 6, which is the only alarm. */
 
 import { type Explained, type ExplainTarget, explainRun } from "../../../src/features/explain/explain-run.ts";
-import { runProtocol } from "../../../src/run/protocol-run.ts";
-import { build } from "../../../src/run/setup/build.ts";
-import { runToEnd } from "../../../src/run/slices.ts";
+import { runToEnd } from "../../../src/run/base/slices.ts";
+import { build } from "../../../src/run/build/build.ts";
+import { runProtocol } from "../../../src/run/phases/protocol-run.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const LOG = ["timestamp,value,node"];

@@ -7,7 +7,7 @@ import { loadFaultSummary, saveFaultSummary } from "../../../src/features/sweep/
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { runVariationStudy, USUAL_SEEDS } from "../../../src/features/sweep/variation-study.ts";
 import { measureFaultImpact } from "../../../src/features/variations/impact.ts";
-import type { FaultImpact, FaultImpactReport } from "../../../src/run/common-faults/fault-impact.ts";
+import type { FaultImpact, FaultImpactReport } from "../../../src/run/result/fault-impact.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import type { Measures } from "../../../src/study/study.ts";
 import { buildFaultTable } from "../../../src/views/faults/fault-table.ts";

@@ -10,7 +10,7 @@ import { loadScenario, type ProtocolTrials, renderTable, run } from "../../../sr
 import { simulateJob } from "../../../src/platform/node/simulate-job.ts";
 import { poolThreads } from "../../../src/platform/node/thread-pool.ts";
 import { handleJob, type WorkerJob } from "../../../src/platform/node/worker-job.ts";
-import { runToEnd } from "../../../src/run/slices.ts";
+import { runToEnd } from "../../../src/run/base/slices.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
 import { EVENT_LIMIT_MIN } from "../../../src/study/event-limit.ts";
 import type { TrialJob } from "../../../src/study/job.ts";

@@ -1,5 +1,5 @@
 /** Synthetic run results and tables, for testing charts without a simulation. */
-import type { Metrics, RunResult } from "../../../src/run/result.ts";
+import type { Metrics, RunResult } from "../../../src/run/result/result.ts";
 import { type RunTables, TABLES, type TableName } from "../../../src/run/tables/table-schemas.ts";
 import { mqttMetrics } from "../sample.ts";
 

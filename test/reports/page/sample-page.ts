@@ -2,7 +2,7 @@
 
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
-import type { RunResult } from "../../../src/run/result.ts";
+import type { RunResult } from "../../../src/run/result/result.ts";
 import { buildRunCharts, whyCharts } from "../../../src/views/charts/run-charts.ts";
 import { type PageInput, renderPage } from "../../../src/views/run/run-page.ts";
 import { madeResult, madeTables } from "../charts/synthetic.ts";

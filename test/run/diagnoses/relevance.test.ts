@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { withLevelsForQuestion } from "../../../src/run/diagnoses/relevance.ts";
-import { inFlightWarnings } from "../../../src/run/metrics/run-warnings.ts";
+import { inFlightWarnings } from "../../../src/run/diagnoses/run-warnings.ts";
 
 it.each([
   [{ verdict: { by: "pdr" } }, "note"],

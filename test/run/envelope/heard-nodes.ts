@@ -1,6 +1,6 @@
 /** Observers that restrict the shares of aligned and locked nodes to those that a control hears. */
-import { AlignmentRecord } from "../../../src/run/metrics/alignment-record.ts";
-import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
+import { AlignmentRecord } from "../../../src/run/recorders/alignment-record.ts";
+import { CoherenceRecord } from "../../../src/run/recorders/phase-coherence.ts";
 
 /** Adds the nodes that are heard to a set: the origins of the updates that reach a subscriber, and the gateways that receive one. */
 export function recordHeard(nodes, heard: Set<number>) {

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { defineProtocol } from "../../../src/protocol.ts";
+import { SetupError } from "../../../src/run/base/setup-error.ts";
 import { buildForked } from "../../../src/run/checkpoint/fork.ts";
-import { workloadWarnings } from "../../../src/run/diagnoses/workload.ts";
+import { workloadWarnings } from "../../../src/run/checks/workload.ts";
 import { run, runStepwise } from "../../../src/run/run.ts";
-import { SetupError } from "../../../src/run/setup/setup-error.ts";
 import { findSkipError, SKIP_ERRORS } from "../../../src/run/validation/skip-errors.ts";
 import { codesOf } from "../../support/diagnostics.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";

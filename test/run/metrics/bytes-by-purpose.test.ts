@@ -1,6 +1,6 @@
 // Each part of `bytesByPurpose` appears with the traffic that it names, and leaves the messages' own parts alone.
 import { describe, expect, it } from "vitest";
-import { RecentMap } from "../../../src/run/metrics/recent-map.ts";
+import { RecentMap } from "../../../src/run/base/recent-map.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const SITE = `duration: 20 min

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { METRICS } from "../../../src/run/metrics/catalogue.ts";
 import { METRIC_COLUMNS, metricColumn } from "../../../src/run/metrics/metric-columns.ts";
-import type { RunResult } from "../../../src/run/result.ts";
+import type { RunResult } from "../../../src/run/result/result.ts";
 import { root } from "../../../src/tools/project.ts";
 import { mqttMetrics } from "../../reports/sample.ts";
 import { runText } from "../../support/scenarios.ts";

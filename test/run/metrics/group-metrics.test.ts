@@ -1,8 +1,8 @@
 // Named entries of `nodes.groups` have their own metrics, and groups may have their own traffic or sensor.
 import { describe, expect, it } from "vitest";
 import { groupTables } from "../../../src/features/answer/group-table.ts";
+import { GROUP_METRIC_NAMES } from "../../../src/run/base/metric-types.ts";
 import { expectationErrors } from "../../../src/run/expect/parse-expectation.ts";
-import { GROUP_METRIC_NAMES } from "../../../src/run/metrics/metric-types.ts";
 import { findMetric } from "../../../src/run/metrics/registry.ts";
 import { run } from "../../../src/run/run.ts";
 import { collectFiles } from "../../../src/scenario/file-references.ts";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { RPL_PORT } from "../../../sim/net/rpl/rpl.ts";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
-import { LayerTally } from "../../../src/run/metrics/layer-breakdown.ts";
+import { LayerTally } from "../../../src/run/recorders/layer-breakdown.ts";
 import { runText } from "../../support/scenarios.ts";
 
 /** Runs a scenario with one protocol, and checks that its layers sum to the totals. */

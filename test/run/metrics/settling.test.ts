@@ -2,8 +2,8 @@
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
 import { PublishedValues } from "../../../sim/node/published-values.ts";
-import { RunRecord } from "../../../src/run/metrics/run-record.ts";
 import { countInFlight } from "../../../src/run/metrics/settling.ts";
+import { RunRecord } from "../../../src/run/recorders/run-record.ts";
 import { findIneligibleArms } from "../../../src/study/conclusion/ranking.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { runText } from "../../support/scenarios.ts";

@@ -2,11 +2,11 @@
 // protocol needs to align its encoders and lock its phases. A digest is a hash of all events of a run.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { AlignmentRecord } from "../../../src/run/metrics/alignment-record.ts";
-import { CoherenceRecord } from "../../../src/run/metrics/phase-coherence.ts";
-import { RunRecord } from "../../../src/run/metrics/run-record.ts";
-import { StartupRecord } from "../../../src/run/metrics/startup-cost.ts";
-import type { Metrics } from "../../../src/run/result.ts";
+import { AlignmentRecord } from "../../../src/run/recorders/alignment-record.ts";
+import { CoherenceRecord } from "../../../src/run/recorders/phase-coherence.ts";
+import { RunRecord } from "../../../src/run/recorders/run-record.ts";
+import { StartupRecord } from "../../../src/run/recorders/startup-cost.ts";
+import type { Metrics } from "../../../src/run/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 

@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { RunResult } from "../../../src/run/result.ts";
+import type { RunResult } from "../../../src/run/result/result.ts";
 import type { RunOutput } from "../../../src/run/run.ts";
 import type { Manifest } from "../../../src/run/store/manifest.ts";
 import type { FolderFiles } from "../../../src/run/store/result-folder.ts";

@@ -2,7 +2,7 @@
 // of rows. The reduction must not make a protocol look wrong or late.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { EstimateRow, StepRow } from "../../../src/run/estimates/evaluation-result.ts";
+import type { EstimateRow, StepRow } from "../../../src/run/evaluation/evaluation-result.ts";
 import { downsampleSeries, type NodeSeries } from "../../../src/run/tables/time-series-tables.ts";
 
 /** One sample per second. Each protocol delivers a subset of them 0.1 s later. */

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { stateValue } from "../../../models/base/signal-windows.ts";
 import { summariseSignalSensor } from "../../../src/features/log-summary/signal-summary.ts";
+import { buildWorld } from "../../../src/run/build/world.ts";
 import { splicedSeries } from "../../../src/run/checkpoint/fork.ts";
-import { EstimateRecord } from "../../../src/run/estimates/estimate-record.ts";
-import { buildWorld } from "../../../src/run/setup/world.ts";
+import { EstimateRecord } from "../../../src/run/recorders/estimate-record.ts";
 import { appendStateRows, buildSignalTable, selectExcerpt } from "../../../src/run/tables/state-tables.ts";
 import { TableBuilder } from "../../../src/run/tables/table-builder.ts";
 import { builtInScenario } from "../../../src/scenario/load.ts";

@@ -1,7 +1,7 @@
 // A run's tables (one row per node, link, time interval and so on, for each protocol) must agree with its metrics. Tables are stored
 // by column, with NaN for a missing value and 0 or 1 for a flag.
 import { describe, expect, it } from "vitest";
-import type { Metrics } from "../../../src/run/result.ts";
+import type { Metrics } from "../../../src/run/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { EVERY_LINK_MAX, intervalsFor } from "../../../src/run/tables/run-tables.ts";
 import type { RunTables } from "../../../src/run/tables/table-schemas.ts";

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { EstimateTrace, Evaluation } from "../../../src/run/estimates/evaluation-result.ts";
+import type { EstimateTrace, Evaluation } from "../../../src/run/evaluation/evaluation-result.ts";
 import { buildTimeSeriesTables, selectPlottedNodes } from "../../../src/run/tables/time-series-tables.ts";
 
 const range = (count: number) => Array.from({ length: count }, (_, i) => i);

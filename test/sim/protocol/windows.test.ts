@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { ProtocolSettingError } from "../../../sim/protocol/framework/protocol-model.ts";
 import { World } from "../../../sim/world.ts";
-import { droppedWindowWarnings } from "../../../src/run/setup/checks.ts";
+import { droppedWindowWarnings } from "../../../src/run/checks/checks.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 import { defaultsOf } from "../../support/defaults.ts";
 import { violationsOf } from "../../support/invariants.ts";

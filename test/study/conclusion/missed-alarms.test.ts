@@ -1,6 +1,6 @@
 /** Miss rates of alarms, on synthetic results. An arm is one protocol at one setting; `worlds` holds its metrics by seed. */
 import { describe, expect, it } from "vitest";
-import type { AlarmOutcome } from "../../../src/run/result.ts";
+import type { AlarmOutcome } from "../../../src/run/result/result.ts";
 import {
   absoluteMissLimit,
   bestReliability,

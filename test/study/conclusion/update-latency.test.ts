@@ -1,7 +1,7 @@
 // Heartbeats need no encoding, so latency is that of the updates.
 import { describe, expect, it } from "vitest";
 import { comparisonAnswer } from "../../../src/features/answer/index.ts";
-import { RunRecord } from "../../../src/run/metrics/run-record.ts";
+import { RunRecord } from "../../../src/run/recorders/run-record.ts";
 import { checkLimit, poseQuestion } from "../../../src/study/conclusion/question.ts";
 import { rankArms } from "../../../src/study/conclusion/ranking.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";

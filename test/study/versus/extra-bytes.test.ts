@@ -1,6 +1,6 @@
 /** The parts that explain a pair's extra bytes. Each cause has a control, which removes it. */
 import { describe, expect, it } from "vitest";
-import { BYTE_PURPOSES } from "../../../src/run/metrics/metric-types.ts";
+import { BYTE_PURPOSES } from "../../../src/run/base/metric-types.ts";
 import { withComparison } from "../../../src/study/versus/versus.ts";
 import { extraBytesText } from "../../../src/views/versus/extra-bytes-text.ts";
 import { runText } from "../../support/scenarios.ts";

@@ -12,7 +12,7 @@ import { compileChart, compilePicture, vegaConfigForTheme } from "../../../repor
 import { chartPicture, writeCaption } from "../../../reports/figure/picture.ts";
 import { renderSvg } from "../../../reports/render/svg.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import type { RunResult } from "../../../src/run/result.ts";
+import type { RunResult } from "../../../src/run/result/result.ts";
 import { buildRunCharts } from "../../../src/views/charts/run-charts.ts";
 import { type Made, madeResult, madeTables, NO_TABLES, tableOf } from "../../reports/charts/synthetic.ts";
 

@@ -1,7 +1,7 @@
 /** Synthetic results for the tests of a run's conclusion. */
 
 import { runAnswer } from "../../../src/features/answer/index.ts";
-import type { Metrics, ProtocolResult, RunResult } from "../../../src/run/result.ts";
+import type { Metrics, ProtocolResult, RunResult } from "../../../src/run/result/result.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { writeHeadline } from "../../../src/views/conclusion/headline.ts";

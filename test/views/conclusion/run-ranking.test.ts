@@ -6,7 +6,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
-import type { Metrics } from "../../../src/run/result.ts";
+import type { Metrics } from "../../../src/run/result/result.ts";
 import { concludeRun } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { lifeNotes } from "../../../src/views/conclusion/life-notes.ts";

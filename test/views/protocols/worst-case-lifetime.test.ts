@@ -3,7 +3,7 @@
  * `leavesOpen` lists that hardware: "cell" is the battery, and "parts" the idle current of peripherals.
  */
 import { describe, expect, it } from "vitest";
-import type { RunResult } from "../../../src/run/result.ts";
+import type { RunResult } from "../../../src/run/result/result.ts";
 import { rankRun } from "../../../src/views/conclusion/run-ranking.ts";
 import { formatCostRange, lifeAssumptions, worstCaseNote } from "../../../src/views/protocols/metric-text.ts";
 import { formatYears, type PrimaryMetric } from "../../../src/views/protocols/primary-metric.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { metricsTable } from "../../../src/features/answer/metrics-table.ts";
 import { METRICS } from "../../../src/run/metrics/catalogue.ts";
 import { metricColumn } from "../../../src/run/metrics/metric-columns.ts";
-import type { Metrics, RunResult } from "../../../src/run/result.ts";
+import type { Metrics, RunResult } from "../../../src/run/result/result.ts";
 import { root } from "../../../src/tools/project.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 

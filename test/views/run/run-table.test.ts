@@ -10,7 +10,7 @@ import { displayWidth } from "../../../reports/terminal-text.ts";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { renderTable } from "../../../src/features/answer/index.ts";
 import { metricsTable } from "../../../src/features/answer/metrics-table.ts";
-import type { Metrics, RunResult } from "../../../src/run/result.ts";
+import type { Metrics, RunResult } from "../../../src/run/result/result.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "../../reports/sample.ts";
 
 const sampleTable = renderTable(sample, { width: 120, colour: false });

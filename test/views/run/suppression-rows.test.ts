@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { metricsTable } from "../../../src/features/answer/metrics-table.ts";
-import type { BeliefMetrics, RunResult } from "../../../src/run/result.ts";
+import type { BeliefMetrics, RunResult } from "../../../src/run/result/result.ts";
 import { mqttMetrics, sample } from "../../reports/sample.ts";
 
 const UNDEFINED: BeliefMetrics = {

@@ -7,9 +7,9 @@ import { shortList } from "../../../../models/data/table/name-text.ts";
 import type { Sensor } from "../../../../models/sensor/sensor.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
+import { SetupError } from "../../../run/base/setup-error.ts";
 import { InputError, inputErrorLines } from "../../../run/input-error.ts";
-import { buildSensor } from "../../../run/setup/sensor.ts";
-import { SetupError } from "../../../run/setup/setup-error.ts";
+import { buildSensor } from "../../../run/site/sensor.ts";
 import {
   describeRecordings,
   detectAnyLog,

@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import { sumBy } from "../../../../models/base/sums.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { ScenarioError } from "../../../platform/node/load-scenario.ts";
-import type { FaultImpactReport } from "../../../run/common-faults/fault-impact.ts";
+import type { FaultImpactReport } from "../../../run/result/fault-impact.ts";
 import { completedRuns } from "../../../study/study.ts";
 import type { LogHints } from "../../importers/api.ts";
 import { constantAlarmWarning, unreachedAlarmWarning } from "../draft/alarm-coverage.ts";

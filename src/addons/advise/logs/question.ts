@@ -3,9 +3,9 @@
 import type { Request } from "../../../platform/node/command.ts";
 import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
 import { type OpenedScenario, openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
-import { countMultiHopNodes } from "../../../run/setup/connectivity.ts";
-import { buildSensor } from "../../../run/setup/sensor.ts";
-import { SetupError } from "../../../run/setup/setup-error.ts";
+import { SetupError } from "../../../run/base/setup-error.ts";
+import { countMultiHopNodes } from "../../../run/plan/connectivity.ts";
+import { buildSensor } from "../../../run/site/sensor.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { boardName } from "./assumptions.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";

@@ -2,12 +2,12 @@ import { sumBy } from "../../../../models/base/sums.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
-import type { AlarmRule } from "../../../run/estimates/alarm-intervals.ts";
-import { type AllClear, listAllClears } from "../../../run/estimates/all-clears.ts";
-import { rulesFor } from "../../../run/estimates/evaluation-rules.ts";
-import { EventFinder, GroundTruth } from "../../../run/estimates/ground-truth.ts";
-import { buildSensor } from "../../../run/setup/sensor.ts";
-import { type BuiltWorld, buildWorld } from "../../../run/setup/world.ts";
+import { type BuiltWorld, buildWorld } from "../../../run/build/world.ts";
+import { type AllClear, listAllClears } from "../../../run/evaluation/all-clears.ts";
+import { buildSensor } from "../../../run/site/sensor.ts";
+import type { AlarmRule } from "../../../run/truth/alarm-intervals.ts";
+import { rulesFor } from "../../../run/truth/evaluation-rules.ts";
+import { EventFinder, GroundTruth } from "../../../run/truth/ground-truth.ts";
 
 /** One sensor's readings. */
 export interface ReadingSeries {

@@ -5,8 +5,8 @@
 
 import { exceedsDeadband } from "../../../../models/base/encoder.ts";
 import { sumBy } from "../../../../models/base/sums.ts";
-import { type AlarmRule, EstimateAlarms } from "../../../run/estimates/alarm-intervals.ts";
-import { detectEvents } from "../../../run/estimates/detection.ts";
+import { type AlarmRule, EstimateAlarms } from "../../../run/truth/alarm-intervals.ts";
+import { detectEvents } from "../../../run/truth/detection.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
 import type { ReadingSeries, Readings } from "./readings.ts";
 

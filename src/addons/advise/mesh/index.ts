@@ -3,9 +3,9 @@
 import type { MeshNode } from "../../../../models/data/site/mesh.ts";
 import { requireOpened, ScenarioError } from "../../../platform/node/load-scenario.ts";
 import { openScenarioText, setupProblem } from "../../../platform/node/scenario-file.ts";
-import { type NetworkConnectivity, networkConnectivity } from "../../../run/setup/connectivity.ts";
-import { PartitionError } from "../../../run/setup/setup-error.ts";
-import { buildWorld } from "../../../run/setup/world.ts";
+import { PartitionError } from "../../../run/base/setup-error.ts";
+import { buildWorld } from "../../../run/build/world.ts";
+import { type NetworkConnectivity, networkConnectivity } from "../../../run/plan/connectivity.ts";
 import type { ParsedMesh } from "../../importers/api.ts";
 import { OptionError } from "../logs/advice-options.ts";
 import { buildMeshGraph } from "./mesh-file.ts";

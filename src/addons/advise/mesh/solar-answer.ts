@@ -6,7 +6,7 @@ import { S_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
 import { createFullState } from "../../../../models/battery/battery.ts";
 import { requireOpened } from "../../../platform/node/load-scenario.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
-import { type BuiltWorld, buildWorld } from "../../../run/setup/world.ts";
+import { type BuiltWorld, buildWorld } from "../../../run/build/world.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import { short } from "../../../views/protocols/primary-metric.ts";
 import type { QuestionAndAnswer } from "../../../views/study/advice.ts";

@@ -5,7 +5,7 @@
  */
 
 import type { Table } from "../../../../reports/answer/answer.ts";
-import type { RunResult } from "../../../run/result.ts";
+import type { RunResult } from "../../../run/result/result.ts";
 import type { LogTime } from "../../../run/text/time-format.ts";
 import type { JobResult, SweepJob } from "../../../study/job.ts";
 import type { ResultCache } from "../../../study/store/memory-store.ts";

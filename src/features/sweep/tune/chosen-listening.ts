@@ -1,8 +1,8 @@
 /** Finds the listening modes of the chosen settings. */
 
-import { routingTree } from "../../../run/common-faults/relay-loss.ts";
-import { type BuiltScenario, build } from "../../../run/setup/build.ts";
-import { SetupError } from "../../../run/setup/setup-error.ts";
+import { SetupError } from "../../../run/base/setup-error.ts";
+import { type BuiltScenario, build } from "../../../run/build/build.ts";
+import { routingTree } from "../../../run/site/relay-loss.ts";
 import { scenarioOfProtocols } from "../../../scenario/network-overrides.ts";
 import { isSettings, valueAt } from "../../../scenario/shape.ts";
 import type { ChosenListening } from "../../../study/search/summary.ts";

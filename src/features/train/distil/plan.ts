@@ -17,7 +17,7 @@ import type { Request } from "../../../platform/node/command.ts";
 import { displayPath } from "../../../platform/node/display-path.ts";
 import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import { tryRead } from "../../../platform/node/try-read.ts";
-import { withSetupErrors as atSetting } from "../../../run/setup/setup-error.ts";
+import { withSetupErrors as atSetting } from "../../../run/base/setup-error.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import { distilledEncoders } from "../../../scenario/trained-encoders.ts";
 import { checkModelPath } from "../model-files.ts";

@@ -6,7 +6,7 @@ import type {
   MetricType,
   StoredCounts,
   TimeQuantiles,
-} from "../metric-types.ts";
+} from "../../base/metric-types.ts";
 
 type Unit = NonNullable<MetricDeclaration<never>["unit"]> | "";
 

@@ -1,5 +1,5 @@
 /** The metrics of named groups of nodes. */
-import type { MetricDeclarations, MetricValueTypes } from "../metric-types.ts";
+import type { MetricDeclarations, MetricValueTypes } from "../../base/metric-types.ts";
 import { metric } from "./constructors.ts";
 
 export const GROUP_METRICS = {

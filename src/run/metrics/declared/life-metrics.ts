@@ -1,7 +1,7 @@
 /** Metrics of a network's whole life. */
 
+import type { MetricDeclarations } from "../../base/metric-types.ts";
 import type { LifeHistory } from "../../life/life-history.ts";
-import type { MetricDeclarations } from "../metric-types.ts";
 import { metric, optionalMetric } from "./constructors.ts";
 
 /** The step of the curves, per cent. Our choice: finer than a printed figure shows. */

@@ -1,7 +1,7 @@
 /** Metrics of networks with moving nodes. */
 
+import type { MetricDeclarations } from "../../base/metric-types.ts";
 import type { LinkDynamics } from "../link-dynamics.ts";
-import type { MetricDeclarations } from "../metric-types.ts";
 import { optionalMetric } from "./constructors.ts";
 
 export const MOBILITY_METRICS = {

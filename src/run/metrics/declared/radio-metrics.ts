@@ -1,7 +1,7 @@
 /** Metrics of radios and their MACs. */
 
-import type { MetricDeclarations } from "../metric-types.ts";
-import type { RadioActivity } from "../radio-activity.ts";
+import type { MetricDeclarations } from "../../base/metric-types.ts";
+import type { RadioActivity } from "../../recorders/radio-activity.ts";
 import { optionalMetric, quantileRows } from "./constructors.ts";
 
 export const RADIO_METRICS = {

@@ -1,6 +1,6 @@
 /** The metrics that protocols and guests define themselves. */
-import type { MetricDeclarations } from "../metric-types.ts";
-import type { RecordedValues } from "../recorded-values.ts";
+import type { MetricDeclarations } from "../../base/metric-types.ts";
+import type { RecordedValues } from "../../recorders/recorded-values.ts";
 import { metric } from "./constructors.ts";
 
 export const RECORDED_METRICS = {

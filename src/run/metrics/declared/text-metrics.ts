@@ -1,7 +1,8 @@
 /** Whether the subscribers identify the texts that they receive, and get a log's all-clears. */
-import type { AllClearTally } from "../../estimates/all-clears.ts";
-import type { EncoderScore, Understanding } from "../../estimates/understanding.ts";
-import type { MetricDeclarations } from "../metric-types.ts";
+
+import type { MetricDeclarations } from "../../base/metric-types.ts";
+import type { AllClearTally } from "../../evaluation/all-clears.ts";
+import type { EncoderScore, Understanding } from "../../evaluation/understanding.ts";
 import { optionalMetric } from "./constructors.ts";
 
 function understoodShare(score: Understanding | EncoderScore | undefined): number | null {

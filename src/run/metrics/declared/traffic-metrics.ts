@@ -1,9 +1,9 @@
 /** Metrics of traffic: samples, messages, frames and bytes. */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
-import type { MetricDeclarations } from "../metric-types.ts";
+import type { MetricDeclarations } from "../../base/metric-types.ts";
+import type { SetUpRecord } from "../../recorders/setup-overhead.ts";
 import type { RunTotals } from "../run-totals.ts";
-import type { SetUpRecord } from "../setup-overhead.ts";
 import type { Throughput } from "../throughput.ts";
 import { metric, optionalMetric, quantileRows } from "./constructors.ts";
 

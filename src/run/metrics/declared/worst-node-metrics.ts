@@ -1,5 +1,5 @@
 /** The figures of the nodes that fare worst. */
-import type { MetricDeclarations } from "../metric-types.ts";
+import type { MetricDeclarations } from "../../base/metric-types.ts";
 import type { RunTotals } from "../run-totals.ts";
 import { optionalMetric } from "./constructors.ts";
 

@@ -1,6 +1,6 @@
 /** Turns the values that the user lists under `tune` into parameters of the search. */
 
-import { SetupError } from "../../../run/setup/setup-error.ts";
+import { SetupError } from "../../../run/base/setup-error.ts";
 import { SettingsDecoder } from "../../../scenario/decode.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
 import { readOverrides } from "../../../scenario/overrides.ts";

@@ -1,7 +1,7 @@
 /** Finds what a scenario without `tune` leaves untried. It builds no network, so it omits ladders that depend on one. */
 
 import { findRadio } from "../../../../sim/radio/medium-factory.ts";
-import { findInactiveSettings } from "../../../run/setup/inactive-settings.ts";
+import { findInactiveSettings } from "../../../run/checks/inactive-settings.ts";
 import { surveySources } from "../../../scenario/describe-traffic.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { duration, formatCountOf } from "../../../../models/base/number-format.ts";
 import { run } from "../../../features/run/run.ts";
 import { loadScenario } from "../../../platform/node/load-scenario.ts";
-import type { Metrics, RunResult } from "../../../run/result.ts";
+import type { Metrics, RunResult } from "../../../run/result/result.ts";
 import { anytimeValidInterval, summarizeSample } from "../../../run/statistics/confidence-sequence.ts";
 import { root } from "../../project.ts";
 import type { Case, Found } from "./claim.ts";

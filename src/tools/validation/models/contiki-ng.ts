@@ -1,7 +1,7 @@
 /** RPL and TSCH against unedited Contiki-NG, run as firmware on the bare radio, and against TSCH-Sim. */
 
 import { meanOf } from "../../../../models/base/sums.ts";
-import type { RunResult } from "../../../run/result.ts";
+import type { RunResult } from "../../../run/result/result.ts";
 import { cited, once, type PublishedModel } from "../published.ts";
 import { simulated } from "../simulated.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { inspectFiles } from "../../../../src/addons/advise/draft/inspect-recordings.ts";
 import { describeRecordings, type RecordingHints } from "../../../../src/addons/importers/api.ts";
 import { inferHeldOut } from "../../../../src/addons/importers/sets/infer-labels.ts";
-import { buildSensor } from "../../../../src/run/setup/sensor.ts";
+import { buildSensor } from "../../../../src/run/site/sensor.ts";
 import {
   csv,
   edgeImpulse,

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { zipSync } from "fflate";
 import { onTestFinished } from "vitest";
 import { openScenarioText, problemLines } from "../../../../src/platform/node/scenario-file.ts";
-import { buildSensor } from "../../../../src/run/setup/sensor.ts";
+import { buildSensor } from "../../../../src/run/site/sensor.ts";
 
 export type Files = { readonly [name: string]: string | Uint8Array };
 

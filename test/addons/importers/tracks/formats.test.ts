@@ -6,7 +6,7 @@ import { TrackCursor } from "../../../../models/mobility/track.ts";
 import { TrackFile } from "../../../../models/mobility/track-file.ts";
 import { projectTracks, readTracks } from "../../../../models/mobility/track-formats.ts";
 import { importTracks } from "../../../../src/addons/importers/api.ts";
-import { assignTracks } from "../../../../src/run/setup/track-site.ts";
+import { assignTracks } from "../../../../src/run/site/track-site.ts";
 
 const names = ["a", "b", "gateway"];
 

@@ -12,7 +12,7 @@ import type { LinkMediumSpec } from "../../../../sim/net/link-spec.ts";
 import { LinkFaults } from "../../../../sim/net/loss-faults.ts";
 import type { LinkLayerParts } from "../../../../sim/net/medium.ts";
 import type { SwitchedChoice } from "../../../../src/addons/language-models/net/switched-link-kind.ts";
-import { buildLinkNetwork } from "../../../../src/run/setup/link-network.ts";
+import { buildLinkNetwork } from "../../../../src/run/site/link-network.ts";
 
 /** A message that a machine sends, or a machine that goes down or up. */
 export type Action =

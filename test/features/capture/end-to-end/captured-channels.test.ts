@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { World } from "../../../../sim/world.ts";
 import { CaptureWriter } from "../../../../src/features/capture/capture-writer.ts";
-import { observing } from "../../../../src/run/observers.ts";
+import { observing } from "../../../../src/run/phases/observers.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { CHANNELS, frameOn, hoppingSender } from "../../../support/hopping-sender.ts";
 import { runText } from "../../../support/scenarios.ts";

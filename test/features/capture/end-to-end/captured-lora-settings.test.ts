@@ -5,7 +5,7 @@ import { AT_ONCE } from "../../../../sim/phy.ts";
 import { DEFAULT_HANDLERS } from "../../../../sim/protocol/custom/define-protocol.ts";
 import { World } from "../../../../sim/world.ts";
 import { CaptureWriter } from "../../../../src/features/capture/capture-writer.ts";
-import { observing } from "../../../../src/run/observers.ts";
+import { observing } from "../../../../src/run/phases/observers.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { loraWorld } from "../../../support/lora-worlds.ts";
 import { HAS_TSHARK, readFields } from "../../../support/tshark.ts";

@@ -4,7 +4,7 @@ import { MRHOF } from "../../../../sim/net/rpl/objective.ts";
 import { ETX_UNIT, ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
 import { Rpl } from "../../../../sim/net/rpl/rpl.ts";
 import { FRAME_TYPE, frameTypeOf } from "../../../../sim/radio/ieee802154/modes/tsch/frames.ts";
-import { observing } from "../../../../src/run/observers.ts";
+import { observing } from "../../../../src/run/phases/observers.ts";
 import { runText } from "../../../support/scenarios.ts";
 import { advertiseAtOnce } from "./advertise-at-once.ts";
 

@@ -1,7 +1,7 @@
 /** The DIS messages of a node without a parent: their interval, its back-off, and what an outage of the gateway costs. */
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { Rpl } from "../../../../sim/net/rpl/rpl.ts";
-import { findUnusedSettings } from "../../../../src/run/setup/unused-settings.ts";
+import { findUnusedSettings } from "../../../../src/run/checks/unused-settings.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 
 const TEXT = `

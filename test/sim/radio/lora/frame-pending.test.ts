@@ -1,7 +1,7 @@
 /** FPending: a class A device fetches queued downlinks with empty uplinks. */
 import { expect, it } from "vitest";
 import { defineProtocol } from "../../../../sim/protocol/custom/define-protocol.ts";
-import { type FrameEvent, observing } from "../../../../src/run/observers.ts";
+import { type FrameEvent, observing } from "../../../../src/run/phases/observers.ts";
 import { registerCustomKind } from "../../../../src/scenario/custom-kinds.ts";
 import { runText } from "../../../support/scenarios.ts";
 

@@ -6,7 +6,7 @@ import { parentPort } from "node:worker_threads";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { nrf52840 } from "../../../../models/board/nrf52-boards.ts";
 import { radioCatalogue } from "../../../../sim/radio/catalogue.ts";
-import type { SetupError } from "../../../../src/run/setup/setup-error.ts";
+import type { SetupError } from "../../../../src/run/base/setup-error.ts";
 import { trial } from "./radio.ts";
 
 const { receiveA, transmitA } = nrf52840.radios.ieee802154;

@@ -3,8 +3,8 @@
 import { afterAll, describe, expect, it } from "vitest";
 import type { Parameters as Descriptions } from "../../../../models/base/parameters.ts";
 import { openLoaded } from "../../../../src/platform/node/scenario-file.ts";
-import { build } from "../../../../src/run/setup/build.ts";
-import { SetupError } from "../../../../src/run/setup/setup-error.ts";
+import { SetupError } from "../../../../src/run/base/setup-error.ts";
+import { build } from "../../../../src/run/build/build.ts";
 import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
 import { checkKindDescription } from "../../../../src/scenario/check-custom-kind.ts";
 import { scenarioDescription } from "../../../../src/scenario/description.ts";

@@ -2,7 +2,7 @@
 
 import type { Request } from "../../../../platform/node/command.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
-import { countMultiHopNodes } from "../../../../run/setup/connectivity.ts";
+import { countMultiHopNodes } from "../../../../run/plan/connectivity.ts";
 import type { FreeSettings } from "../../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../../scenario/problem.ts";
 import { POLICIES } from "../../../../study/comparison-policies.ts";

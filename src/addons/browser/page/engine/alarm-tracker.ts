@@ -7,10 +7,10 @@ import {
   findAlarmEvents,
   findOnsets,
 } from "../../../../features/explain/page-api.ts";
-import type { EventIntervals } from "../../../../run/estimates/detection.ts";
-import type { EstimateRecord } from "../../../../run/estimates/estimate-record.ts";
-import { GroundTruth } from "../../../../run/estimates/ground-truth.ts";
-import type { BuiltScenario } from "../../../../run/setup/build.ts";
+import type { BuiltScenario } from "../../../../run/build/build.ts";
+import type { EstimateRecord } from "../../../../run/recorders/estimate-record.ts";
+import type { EventIntervals } from "../../../../run/truth/detection.ts";
+import { GroundTruth } from "../../../../run/truth/ground-truth.ts";
 import type { EVENT_KINDS } from "../messages.ts";
 
 export type EmitEvent = (atUs: number, node: number, what: (typeof EVENT_KINDS)[number], value?: number) => void;

@@ -1,5 +1,5 @@
 /** Page-side client of the engine: starts workers from the bundled script and routes responses to their requests. */
-import type { RunResult } from "../../../../run/result.ts";
+import type { RunResult } from "../../../../run/result/result.ts";
 import type { AdviceRequest, Engine, EngineResponse, RunSpec } from "../messages.ts";
 import { fetchResponse } from "../requests.ts";
 import { MAX_WORKERS, type RequestHandle, WorkerPool } from "./worker-pool.ts";

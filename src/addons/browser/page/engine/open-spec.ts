@@ -10,7 +10,7 @@ import {
   type ReadFile,
   setupProblem,
 } from "../../../../platform/node/scenario-file.ts";
-import { SetupError } from "../../../../run/setup/setup-error.ts";
+import { SetupError } from "../../../../run/base/setup-error.ts";
 import { parseScenario, ScenarioLoader } from "../../../../scenario/load.ts";
 import type { ScenarioProblem } from "../../../../scenario/problem.ts";
 import { rewriteYaml } from "../../embed/rewrite-yaml.ts";

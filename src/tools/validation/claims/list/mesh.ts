@@ -1,6 +1,6 @@
 /** Claims about meshes: coverage, latency and failures. */
 import { MS_PER_S } from "../../../../../models/base/units.ts";
-import type { Metrics } from "../../../../run/result.ts";
+import type { Metrics } from "../../../../run/result/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { type Setting, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";

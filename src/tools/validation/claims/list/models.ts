@@ -2,7 +2,7 @@
 
 import { type Capabilities, negotiate } from "../../../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { spaceHash32 } from "../../../../../sim/protocol/resonance/v-frames/space-hash.ts";
-import type { Metrics } from "../../../../run/result.ts";
+import type { Metrics } from "../../../../run/result/result.ts";
 import type { Chapter, Claim } from "../claim.ts";
 import { arithmetic, type Setting, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";

@@ -1,5 +1,5 @@
 /** The published one-hour benchmark: its own figures, and the equivalent shipped scenarios. */
-import type { Metrics } from "../../../../run/result.ts";
+import type { Metrics } from "../../../../run/result/result.ts";
 import type { Setting } from "../trials.ts";
 
 export const savedPercent = (part: number, whole: number): number => 100 * (1 - part / whole);

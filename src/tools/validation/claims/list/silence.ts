@@ -1,5 +1,5 @@
 /** Claims about report suppression for a machine that is sampled every 100 ms. */
-import type { Metrics } from "../../../../run/result.ts";
+import type { Metrics } from "../../../../run/result/result.ts";
 import type { Case, Chapter, Claim } from "../claim.ts";
 import { arithmetic, type Setting, simulation } from "../trials.ts";
 import { firstDead, lifeRatio, ORACLE, savedPercent } from "./published-hour.ts";

@@ -8,7 +8,7 @@ import {
   type Format,
 } from "../../../../addons/language-models/protocol/inference/state-message-size.ts";
 import { shareBytes } from "../../../../addons/language-models/protocol/inference/step-work.ts";
-import type { Metrics } from "../../../../run/result.ts";
+import type { Metrics } from "../../../../run/result/result.ts";
 import { simulatedTokensPerS } from "../../models/computing/clusters/simulate-cluster.ts";
 import type { Case, Claim } from "../claim.ts";
 import { arithmetic, reckoned, type Setting, simulation } from "../trials.ts";

@@ -5,7 +5,7 @@ import { deflateRawSync } from "node:zlib";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { cells } from "../../../../../models/battery/cells.ts";
-import type { RunResult } from "../../../../../src/run/result.ts";
+import type { RunResult } from "../../../../../src/run/result/result.ts";
 import { called } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, type OpenedPage, openPage } from "../../../../reports/page/browser.ts";

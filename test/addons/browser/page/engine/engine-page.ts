@@ -8,7 +8,7 @@ import { buildContentSecurityPolicy } from "../../../../../reports/page/content-
 import { pageParts } from "../../../../../src/addons/browser/bundle/page-parts.ts";
 import { decodeBase85 } from "../../../../../src/addons/browser/embed/base85.ts";
 import type { EngineResponse, RequestBody, RunSpec } from "../../../../../src/addons/browser/page/messages.ts";
-import type { RunResult } from "../../../../../src/run/result.ts";
+import type { RunResult } from "../../../../../src/run/result/result.ts";
 import { collectFiles } from "../../../../../src/scenario/file-references.ts";
 import { bundleScript, launch, openPage } from "../../../../reports/page/browser.ts";
 import { derivedScenarioOf, fileOfShipped } from "../../../../support/scenarios.ts";

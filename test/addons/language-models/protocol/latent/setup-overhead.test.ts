@@ -4,9 +4,9 @@ import { fragment } from "../../../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress } from "../../../../../sim/net/sixlowpan/iphc.ts";
 import { encodeFrame } from "../../../../../sim/protocol/resonance/v-frames/encode.ts";
 import { looksLikeHandshake } from "../../../../../src/addons/language-models/protocol/latent/session.ts";
+import { computeMetricGroup } from "../../../../../src/run/base/metric-types.ts";
 import { SET_UP_METRICS } from "../../../../../src/run/metrics/declared/startup-metrics.ts";
-import { computeMetricGroup } from "../../../../../src/run/metrics/metric-types.ts";
-import { SetUpRecord } from "../../../../../src/run/metrics/setup-overhead.ts";
+import { SetUpRecord } from "../../../../../src/run/recorders/setup-overhead.ts";
 
 function packetOf(payload: Uint8Array): Uint8Array {
   return compress({

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { run } from "../../../../../src/features/run/index.ts";
 import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
-import type { FrameEvent } from "../../../../../src/run/observer-events.ts";
+import type { FrameEvent } from "../../../../../src/run/recorders/observer-events.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { fileOfShipped } from "../../../../support/scenarios.ts";
 

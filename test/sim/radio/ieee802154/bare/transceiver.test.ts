@@ -4,7 +4,7 @@ import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import type { WorldFault } from "../../../../../sim/faults/fault.ts";
 import { AT_ONCE, channelKhz, NEVER, type Phy } from "../../../../../sim/phy.ts";
 import { parseMacHeader } from "../../../../../sim/radio/ieee802154/bare/mac-header.ts";
-import { nodeEnergyByState } from "../../../../../src/run/metrics/node-energy.ts";
+import { nodeEnergyByState } from "../../../../../src/run/energy/node-energy.ts";
 import { damagedOrGarbage } from "../../../../support/damaged-bytes.ts";
 import { assertProperty, reach } from "../../../../support/properties.ts";
 import { runScripts, type Script } from "./harness.ts";

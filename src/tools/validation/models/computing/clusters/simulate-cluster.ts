@@ -13,8 +13,8 @@ import {
   type InferenceSettings,
   inferenceSettings,
 } from "../../../../../addons/language-models/protocol/inference/settings.ts";
-import { buildLinkNetwork } from "../../../../../run/setup/link-network.ts";
-import { describeMachines } from "../../../../../run/setup/machines.ts";
+import { describeMachines } from "../../../../../run/plan/machines.ts";
+import { buildLinkNetwork } from "../../../../../run/site/link-network.ts";
 import { parseTimeUs } from "../../../../../scenario/quantity.ts";
 
 /** The simulation advances in these steps until enough tokens have arrived. */

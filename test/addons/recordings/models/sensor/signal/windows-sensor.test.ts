@@ -12,7 +12,7 @@ import { toLogText } from "../../../../../../models/data/table/sample.ts";
 import { detectSignal } from "../../../../../../src/addons/importers/log/detect-signal.ts";
 import { kinds } from "../../../../../../src/addons/recordings/kinds.ts";
 import { loadScenario } from "../../../../../../src/platform/node/load-scenario.ts";
-import { buildSensor } from "../../../../../../src/run/setup/sensor.ts";
+import { buildSensor } from "../../../../../../src/run/site/sensor.ts";
 import { SECOND } from "../../../../../models/sensor/support.ts";
 import { obeysSensorLaws } from "../../../../../support/laws/sensor.ts";
 

@@ -1,0 +1,53 @@
+/** Builds a sensor from its settings. It is independent of the seed, so successive runs can share it. */
+
+import type { Sensor } from "../../../models/sensor/sensor.ts";
+import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
+import type { Settings } from "../../scenario/resolved.ts";
+import { withSetupErrors } from "../base/setup-error.ts";
+import type { FileTexts } from "./file-texts.ts";
+
+/**
+ * One-entry cache, by the JSON of the settings and the content of the files: parsing a long log takes longer than simulating a protocol on
+ * it, and models cache their results by signal.
+ */
+let cached: { readonly settings: string; readonly contents: Contents; readonly sensor: Sensor } | undefined;
+
+/** Each file's text, or its hash if it is too long for a string; `undefined` if that is not known. */
+type Contents = Map<string, string | undefined>;
+
+/**
+ * Builds the sensor, or reuses the last one.
+ * @param at the path of its settings
+ * @throws SetupError for invalid settings or files
+ */
+export function buildSensor(
+  settings: Settings["sensor"],
+  text: FileTexts,
+  at: readonly (string | number)[] = ["sensor"],
+): Sensor {
+  const key = JSON.stringify(settings);
+  const contents: Contents = new Map();
+  const read = (path: string) => {
+    const content = text(path);
+    contents.set(path, content);
+    return content;
+  };
+  const long = (path: string) => {
+    const pieces = text.long?.(path);
+    if (pieces !== undefined) contents.set(path, pieces.sha256);
+    return pieces;
+  };
+  if (cached?.settings === key) {
+    const { contents: before, sensor } = cached;
+    for (const path of before.keys()) long(path) ?? read(path);
+    if ([...before].every(([path, content]) => content !== undefined && contents.get(path) === content)) {
+      cached = { settings: key, contents, sensor }; // release the older texts, so that no log is in memory twice
+      return sensor;
+    }
+  }
+  const sensor = withSetupErrors(at, () =>
+    builtInCatalogues.sensors[settings.kind].build(settings as never, { text: read, long }),
+  );
+  if (contents.size > 0 || sensor.signal !== undefined) cached = { settings: key, contents, sensor };
+  return sensor;
+}

@@ -5,9 +5,9 @@
 
 import { describe, expect, it } from "vitest";
 import { build } from "../../src/run/build/build.ts";
-import type { BuiltProtocol } from "../../src/run/build/protocol.ts";
-import type { BuiltWorld } from "../../src/run/build/world.ts";
 import { runProtocol } from "../../src/run/phases/protocol-run.ts";
+import type { BuiltProtocol } from "../../src/run/plan/built-protocol.ts";
+import type { BuiltWorld } from "../../src/run/plan/built-world.ts";
 import type { ProtocolResult } from "../../src/run/result/result.ts";
 import { hasKind } from "../support/kinds.ts";
 import { RANDOM_WORLDS, type RandomWorld } from "../support/random-worlds.ts";

@@ -1,8 +1,8 @@
 /** Finds the alarms of a run and when the sink detected each. */
 
-import type { BuiltWorld } from "../../run/build/world.ts";
 import { matchAnyDelivery, matchEvents, subscriberView } from "../../run/evaluation/event-matching.ts";
 import { findIncidents, matchIncidents, reportsIncidents } from "../../run/evaluation/incidents.ts";
+import type { BuiltWorld } from "../../run/plan/built-world.ts";
 import { EstimateRecord } from "../../run/recorders/estimate-record.ts";
 import type { EventIntervals } from "../../run/truth/detection.ts";
 import { isSubscribed } from "../../run/truth/evaluated-subscribers.ts";

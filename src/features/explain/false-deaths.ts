@@ -2,8 +2,8 @@
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import type { World } from "../../../sim/world.ts";
-import type { BuiltProtocol } from "../../run/build/protocol.ts";
 import { findFalseSuspicions, heartbeatGuarantee, TIMEOUT_FACTOR } from "../../run/evaluation/failure-detection.ts";
+import type { BuiltProtocol } from "../../run/plan/built-protocol.ts";
 import { subscribedSlots } from "../../run/truth/evaluated-subscribers.ts";
 import { GroundTruth } from "../../run/truth/ground-truth.ts";
 import { type Cause, embedCause, explainStall, MAX_STALL_US } from "./frame-losses.ts";

@@ -6,7 +6,7 @@ import { formatNameList } from "../../../models/base/text-format.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
-import type { BuiltWorld } from "../../run/build/world.ts";
+import type { BuiltWorld } from "../../run/plan/built-world.ts";
 import { formatFigure, formatReading } from "../../run/text/text-format.ts";
 import { hasFault } from "./active-faults.ts";
 import { MAX_MESSAGE_AGE_US } from "./message-journeys.ts";

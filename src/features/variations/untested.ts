@@ -3,8 +3,8 @@
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { type BuiltScenario, build, networkOf } from "../../run/build/build.ts";
-import type { BuiltProtocol } from "../../run/build/protocol.ts";
 import { findUnusedSettings } from "../../run/checks/unused-settings.ts";
+import type { BuiltProtocol } from "../../run/plan/built-protocol.ts";
 import { needsRoutes } from "../../run/plan/network-plan.ts";
 import type { FileTexts } from "../../run/site/file-texts.ts";
 import { breaksRoutes } from "../../run/site/relay-loss.ts";

@@ -8,10 +8,10 @@ import { COMPRESSED_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
 import { HEADER_BYTES } from "../../../sim/net/tcp/segment.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { ProtocolWorld } from "../plan/protocol-world.ts";
 import type { RunResult } from "../result/result.ts";
 import type { AssumedFigure } from "./assumed-figures.ts";
-import type { BuiltWorld } from "./world.ts";
 
 /** The bound is tested in test/run/tie-shuffle.test.ts. */
 export const TIE_SHUFFLE_NOTE =

@@ -25,12 +25,14 @@ import { ownMacWarnings } from "../checks/own-mac.ts";
 import { oversizedMessageWarnings } from "../checks/packet-fit.ts";
 import { pulseCurrentWarnings, sagWarnings } from "../checks/pulse-current.ts";
 import { unusedSettingWarnings } from "../checks/unused-settings.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import { withAdrFallback } from "../plan/lorawan-fallback.ts";
 import { needsSurvey, surveyRoutes } from "../plan/surveyed-routes.ts";
 import { referenceCurves, referenceValues } from "../result/reference-values.ts";
 import type { FileTexts } from "../site/file-texts.ts";
-import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
-import { type BuiltWorld, buildWorld } from "./world.ts";
+import { buildProtocol } from "./protocol.ts";
+import { buildWorld } from "./world.ts";
 
 /** A scenario's network and protocols; `diagnostics` covers both. */
 export interface BuiltScenario extends BuiltWorld {

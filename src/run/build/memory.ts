@@ -9,11 +9,11 @@ import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { FEWER_LINKS } from "../../../sim/net/air/rows-from-positions.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { SetupError } from "../base/setup-error.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
 import { countReceivers } from "../site/nearby-subscriptions.ts";
 import { undisturbedUs } from "../site/node-sources.ts";
 import { subscribedSlots } from "../truth/evaluated-subscribers.ts";
 import { type BuiltScenario, networkOf } from "./build.ts";
-import type { BuiltProtocol } from "./protocol.ts";
 
 /**
  * Peak resident memory, fitted to runs of up to 20,000 nodes, 4 million messages and 5 million deliveries, without tables.

@@ -17,7 +17,7 @@ import { TextCodebook } from "../../../models/encoder/text-codebook.ts";
 import type { GuestLimits } from "../../../sim/guest/guest-record.ts";
 import type { Protocol, Work } from "../../../sim/host.ts";
 import type { DeadbandSettings } from "../../../sim/protocol/baseline/window-codec.ts";
-import type { Heartbeat, InferenceWorkload, ProtocolContext } from "../../../sim/protocol/framework/protocol-model.ts";
+import type { ProtocolContext } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { ProtocolTraits } from "../../../sim/protocol/framework/protocol-traits.ts";
 import {
   addPhaseLock,
@@ -30,13 +30,11 @@ import { type FilterSettings, smoothingNotes, smoothingOf } from "../../../sim/p
 import { withSmoothing } from "../../../sim/protocol/semantic-filter/smoothing.ts";
 import { adaptWorldToProtocol, type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import type { WorldChange } from "../../../sim/world-change.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { ADDONS } from "../../addons/assembled.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findCustomKind, findRules, redefines } from "../../scenario/custom-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { NodeDiagnostic } from "../base/diagnosis.ts";
 import { SetupError, withSetupErrors } from "../base/setup-error.ts";
 import { diagnoseBeforeRun } from "../checks/before-run.ts";
 import { checkProcessorKeepsUp, droppedWindowWarnings, waitingTextWarnings } from "../checks/checks.ts";
@@ -49,49 +47,14 @@ import { unstatedSizeWarnings, unusedAcceleratorWarnings, weightFormatNotes } fr
 import { newTextWarnings } from "../checks/new-texts.ts";
 import { nodeMemoryWarnings } from "../checks/node-memory.ts";
 import { checkOwnMac } from "../checks/own-mac.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import { describeMachines } from "../plan/machines.ts";
 import { planRouting } from "../plan/network-plan.ts";
 import { buildProtocolWorld, type ProtocolWorld } from "../plan/protocol-world.ts";
-import { findTextCosts, MEAN_TEXT_COST_NOTE, type TextCosts } from "../plan/text-cost.ts";
+import { findTextCosts, MEAN_TEXT_COST_NOTE } from "../plan/text-cost.ts";
 import { findFilter } from "../result/stated-settings.ts";
 import { unusedRoleWarnings } from "../site/stated-roles.ts";
-import type { BuiltWorld } from "./world.ts";
-
-/** One protocol of a scenario, ready to run. */
-export interface BuiltProtocol extends ProtocolWorld {
-  readonly name: string;
-  readonly kind: string;
-  /** What it sends of a window, if its setting `of` is given. */
-  readonly of?: string;
-  /** Whether it sends all the samples of a window. */
-  readonly sendsRawWindows?: true;
-  readonly protocol: EquippedProtocol;
-  /** If it encodes texts: their cost in a run of another length. */
-  readonly textCosts?: TextCosts | undefined;
-  /** With a module of rules: builds the same protocol with the stock rules, as a control. */
-  readonly buildStock?: () => EquippedProtocol;
-  readonly notes: readonly string[];
-  /** Protocols that share an encoder produce identical warnings about it. */
-  readonly diagnostics: readonly Diagnostic[];
-  /** Those of the diagnostics that name the nodes affected. */
-  readonly diagnoses: readonly NodeDiagnostic[];
-  readonly traits: ProtocolTraits;
-  /** The settings of its phase lock, if it has one. */
-  readonly phase?: PhaseSettings | undefined;
-  readonly heartbeats: readonly Heartbeat[];
-  /** `undefined` unless a language model runs. */
-  readonly answers?: InferenceWorkload | undefined;
-  /** With the path of its settings; `undefined` if samples are sent unencoded. */
-  readonly encoder: { readonly encoder: Encoder; readonly path: readonly string[] } | undefined;
-  /** The deadband that its threshold equals on the log, if that threshold was moved between two of the log's steps. */
-  readonly equalDeadband?: number | undefined;
-  /** Whether it has a built-in filter that may withhold a reading which starts an alarm. */
-  readonly filtersCrossings: boolean;
-  /** With a list of encoders that it uses: each node's index in the list. */
-  readonly encoderOfNode?: ArrayLike<number> | undefined;
-  /** Mid-run changes, in time order. */
-  readonly changes: readonly WorldChange[];
-}
 
 type ProtocolSettings = Pick<Settings, "protocols" | "encoder" | "outOfRange">;
 type ProtocolEntry = Settings["protocols"][string];

@@ -2,11 +2,9 @@
 
 import { type Diagnostic, distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { streamKey } from "../../../models/base/random.ts";
-import type { WindowLabels } from "../../../models/base/signal-windows.ts";
 import { US_PER_MIN } from "../../../models/base/units.ts";
 import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import { trainingFingerprint } from "../../../models/encoder/trained/provenance.ts";
-import type { Position } from "../../../models/placement/placement.ts";
 import { DTLS, TLS } from "../../../models/security/security-overhead.ts";
 import { lazily } from "../../../models/sensor/alarm-windows.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
@@ -36,11 +34,10 @@ import { type SampledValues, sampledValues, typicalValue } from "../checks/encod
 import { faultLifetimeWarnings, silentLogWarnings } from "../checks/fault-warnings.ts";
 import { percentWarnings } from "../checks/percent-unit.ts";
 import { trackWarnings } from "../checks/track-checks.ts";
-import type { FirstBattery } from "../energy/first-depleted-node.ts";
 import type { NamedGroups } from "../metrics/group-metrics.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import {
   buildEvaluationSetup,
-  type EvaluationSetup,
   evaluationAssumptions,
   evaluationWarnings,
   undetectableEventWarnings,
@@ -53,7 +50,7 @@ import { withTestAlarms } from "../plan/test-alarms.ts";
 import { planBuiltSite, planCommonListening } from "../site/built-site.ts";
 import type { DrawnFault } from "../site/drawn-fault.ts";
 import { createEquipmentLookup } from "../site/equipment.ts";
-import { applyJoins, buildFaults, markDestroyed, planRecovery, type RecoveryPlan } from "../site/faults.ts";
+import { applyJoins, buildFaults, markDestroyed, planRecovery } from "../site/faults.ts";
 import type { FileTexts } from "../site/file-texts.ts";
 import { defaultGatewayNames } from "../site/gateways.ts";
 import { buildLinkNetwork, type NetworkPlan } from "../site/link-network.ts";
@@ -84,50 +81,6 @@ import { buildEvaluationRules, type EvaluationRules, hasLimit, rulesFor } from "
 
 /** Maximum digest windows per run (ten years of minutes); more would only cost memory. */
 const WINDOWS_MAX = 5_300_000;
-
-/** A scenario's network with everything that protocols and results need. Independent of the protocols. */
-export interface BuiltWorld
-  extends Pick<NetworkPlan, "givenLinks" | "isFullyMeasured">,
-    Pick<SiteNames, "statedRoles"> {
-  readonly world: WorldSpec;
-  /** The medium of `world`, before a protocol changes it. */
-  readonly medium: Medium;
-  /** Present with `lifetime: followed`. */
-  readonly life?: LifePlan;
-  /** The injected faults as drawn, if any. */
-  readonly faults?: readonly DrawnFault[];
-  /** Per entry of the scenario's `faults`, the nodes that it destroys. */
-  readonly destroyedByEntry?: readonly (readonly number[])[];
-  /** Present if a fault ends in the measured time. */
-  readonly recovery?: RecoveryPlan | undefined;
-  /** Limits for checked runs. */
-  readonly check?: Settings["check"];
-  /** Each node's subscriber index, or −1. */
-  readonly members: Int32Array;
-  /** Evaluation rules and the subscribers evaluated. */
-  readonly audience: EvaluationSetup;
-  /** Each node's role, if groups are defined by role. */
-  readonly roles: readonly FirstBattery["among"][] | undefined;
-  readonly groups: NamedGroups;
-  /** `undefined` with a topology. */
-  readonly positions: readonly Position[] | undefined;
-  /** The height of a storey, if the site has floors. */
-  readonly floorHeightM: number | undefined;
-  readonly trackFiles: readonly AssignedTracks[];
-  /** Whether the sensor's series ends by itself. */
-  readonly hasFiniteSeries: boolean;
-  readonly diagnostics: readonly Diagnostic[];
-  /** Modelling assumptions of the sensor and nodes. */
-  readonly assumptions: readonly string[];
-  /** The protocol build context; each protocol adds its encoder. */
-  readonly context: Omit<ProtocolContext, "encoder"> & Required<Pick<ProtocolContext, "remedies">>;
-  /** The true states of the sensor's windows, for evaluation only. */
-  readonly signalLabels?: WindowLabels | undefined;
-  /** The encoder build context. */
-  readonly encoding: EncoderContext;
-  /** The sampled values, or a subset; computed on first use. */
-  readonly sampled: () => SampledValues;
-}
 
 /**
  * Builds the network, nodes and faults.

@@ -9,7 +9,7 @@ import type { ProtocolTraits } from "../../../sim/protocol/framework/protocol-tr
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { diagnoseNodes, type NodeDiagnostic, silenceDiagnosis } from "../base/diagnosis.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { ProtocolWorld } from "../plan/protocol-world.ts";
 import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
 

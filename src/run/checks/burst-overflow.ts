@@ -4,8 +4,8 @@ import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/d
 import { buildRoutes } from "../../../sim/net/routes.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import { buildProtocolWorld, type ProtocolWorld } from "../plan/protocol-world.ts";
 
 /** The header of MQTT-SN's PUBLISH, and the sender's address. */

@@ -3,7 +3,7 @@
 import { formatNameList } from "../../../models/base/text-format.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { SetupError } from "../base/setup-error.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { ProtocolWorld } from "../plan/protocol-world.ts";
 import { findDeafDestinations } from "./before-run.ts";
 

@@ -3,7 +3,7 @@
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { SetupError } from "../base/setup-error.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { ProtocolWorld } from "../plan/protocol-world.ts";
 import { checkReachability, placementAdvice, TOPOLOGY_ADVICE } from "../site/node-placement.ts";
 

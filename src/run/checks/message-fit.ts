@@ -4,7 +4,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { formatInUnit } from "../../../models/base/durations.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import { SetupError } from "../base/setup-error.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { ProtocolWorld } from "../plan/protocol-world.ts";
 
 /** Longer than any frame of a slow radio. */

@@ -7,8 +7,8 @@ import { DATAGRAM_BYTES_MAX, MTU_BYTES } from "../../../sim/net/sixlowpan/fragme
 import { IPV6_HEADER_BYTES, UDP_HEADER_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import { buildProtocolWorld } from "../plan/protocol-world.ts";
 
 const HEADER_BYTES = IPV6_HEADER_BYTES + UDP_HEADER_BYTES;

@@ -7,7 +7,7 @@ import { peakCurrents, radioPeakA } from "../../../sim/energy/peak-load.ts";
 import { sampleWorkOn, workAt } from "../../../sim/node/processor.ts";
 import { adaptWorldToProtocol, type EquippedProtocol, withAccelerator } from "../../../sim/protocol-world-spec.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
 
 /** Our choice. Ratings are cautious: twice its own costs a CR2032 only 9 % of its capacity (TI, SWRA349). */
 const TOLERATED_MULTIPLE = 3;

@@ -3,7 +3,7 @@
 import { formatNameList } from "../../../models/base/text-format.ts";
 import { diagnoseNodes, type NodeDiagnostic } from "../base/diagnosis.ts";
 import type { IndexSet } from "../base/index-set.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import { lastStartedIndex } from "../truth/detection.ts";
 import { rulesFor } from "../truth/evaluation-rules.ts";

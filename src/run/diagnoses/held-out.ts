@@ -5,8 +5,8 @@ import { streamKey, uniformBelow } from "../../../models/base/random.ts";
 import { type SignalWindows, stateOfValue, type WindowLabels } from "../../../models/base/signal-windows.ts";
 import { groupsOfSplit, windowsOfSplit } from "../../../models/encoder/trained/provenance.ts";
 import { TrainedModel } from "../../../models/encoder/trained/trained-model.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 
 /** Our choice: with fewer, the interval of a perfect score reaches down to about a half. */
 const MIN_GROUPS = 5;

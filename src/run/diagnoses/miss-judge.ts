@@ -9,8 +9,8 @@ import { type FrameLossFault, faultsOfKind } from "../../../sim/faults/fault.ts"
 import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { World } from "../../../sim/world.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
 import type { SettledFlow } from "../metrics/settling.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
 import { CONGESTION_LOAD, computeChannelLoad } from "../recorders/channel-load.ts";
 import type { LossKind, LossRecord } from "../recorders/loss-record.ts";
 import type { RunRecord } from "../recorders/run-record.ts";

@@ -6,8 +6,8 @@ import { formatShare } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import { computeQuantiles, NumberColumn } from "../base/number-column.ts";
-import type { BuiltWorld } from "../build/world.ts";
 import { settlingTimeUs } from "../metrics/settling.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import { LOST_MESSAGES_MIN } from "./silent-nodes.ts";
 

@@ -4,7 +4,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { TimedCallback } from "../base/slices.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
 import type { DeliveryEvent } from "../recorders/observer-events.ts";
 import type { Recorder } from "../recorders/recorder.ts";
 import type { ProtocolResult } from "../result/result.ts";

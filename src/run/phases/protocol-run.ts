@@ -1,8 +1,8 @@
 /** Runs one protocol in a built world and computes its result. Every command, program and sweep uses this path. */
 
 import { mapYields } from "../base/slices.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import { assembleProtocolResult } from "./assemble.ts";
 import { diagnoseProtocol } from "./diagnose.ts";
 import { measureLives, measureRun } from "./measure.ts";

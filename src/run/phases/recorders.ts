@@ -1,10 +1,10 @@
-import type { BuiltProtocol } from "../build/protocol.ts";
-import type { BuiltWorld } from "../build/world.ts";
 import { RelayRecord } from "../diagnoses/projection.ts";
 import { observeTrickle, type TrickleRecord } from "../diagnoses/trickle.ts";
 import { ServiceRecord } from "../life/service-record.ts";
 import type { RecoveryMeter } from "../metrics/fault-recovery.ts";
 import { AirtimeRecord } from "../metrics/throughput.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { LifePlan } from "../plan/life-plan.ts";
 import { AlignmentRecord } from "../recorders/alignment-record.ts";
 import { EstimateRecord } from "../recorders/estimate-record.ts";

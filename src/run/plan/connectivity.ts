@@ -1,6 +1,6 @@
 /** The connectivity graph of a built network, for queries that need no simulation. */
 import type { Graph } from "../../../models/topology/topology.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "./built-world.ts";
 
 export interface NetworkConnectivity {
   /** Vertex names, including gateways. */

@@ -7,7 +7,7 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import type { RouteService } from "../../../sim/protocol-world-spec.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { SetupError } from "../base/setup-error.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "./built-world.ts";
 import type { ProtocolWorld } from "./protocol-world.ts";
 
 export interface RoutingPlan {

@@ -5,7 +5,7 @@ import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { withSetupErrors } from "../base/setup-error.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "./built-world.ts";
 
 /** A protocol with the network as its radio mode and firmware change it. */
 export interface ProtocolWorld {

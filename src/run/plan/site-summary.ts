@@ -2,7 +2,7 @@
 
 import { sumBy } from "../../../models/base/sums.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "./built-world.ts";
 
 const MAX_NAMES_LISTED = 6;
 

@@ -6,7 +6,7 @@ import type { SampleWatcher } from "../../../sim/node/sample-scheduler.ts";
 import type { Comparing, Comparison } from "../../../sim/protocol/framework/change-comparison.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import type { BuiltProtocol } from "../build/protocol.ts";
+import type { BuiltProtocol } from "../plan/built-protocol.ts";
 import type { TextDecision, TextDecisions } from "../result/result.ts";
 import { textAt } from "../truth/subject-events.ts";
 import type { Recorder } from "./recorder.ts";

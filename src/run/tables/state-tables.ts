@@ -3,8 +3,8 @@
 import { formatSampleValue } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
-import type { BuiltWorld } from "../build/world.ts";
 import { SHOWN_SLOT } from "../evaluation/evaluate.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 import type { EstimateRecord } from "../recorders/estimate-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { isSubscribed } from "../truth/evaluated-subscribers.ts";

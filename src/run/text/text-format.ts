@@ -1,5 +1,5 @@
 /** Formats readings and counts for explanations. */
-import type { BuiltWorld } from "../build/world.ts";
+import type { BuiltWorld } from "../plan/built-world.ts";
 
 /** At most four significant digits: "0.11", "58.25", "12,030". */
 export function formatFigure(value: number): string {

@@ -11,7 +11,7 @@ import type { Request } from "../../../platform/node/command.ts";
 import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
 import { withSetupErrors as atSetting, SetupError } from "../../../run/base/setup-error.ts";
-import type { BuiltWorld } from "../../../run/build/world.ts";
+import type { BuiltWorld } from "../../../run/plan/built-world.ts";
 import { bisectFirst } from "../../../run/statistics/bisect.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import { loadReadings, type ReadingSeries, type Readings } from "./readings.ts";

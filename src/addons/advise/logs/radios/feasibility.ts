@@ -1,13 +1,16 @@
 /** Checks, before simulating, which protocols a radio can carry for a log. */
+
 import { duration } from "../../../../../models/base/number-format.ts";
 import { sumBy } from "../../../../../models/base/sums.ts";
 import type { Request } from "../../../../platform/node/command.ts";
 import { requireOpened, ScenarioError } from "../../../../platform/node/load-scenario.ts";
 import { openScenarioText, setupProblem } from "../../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../../run/base/setup-error.ts";
-import { type BuiltProtocol, buildProtocol } from "../../../../run/build/protocol.ts";
-import { type BuiltWorld, buildWorld } from "../../../../run/build/world.ts";
+import { buildProtocol } from "../../../../run/build/protocol.ts";
+import { buildWorld } from "../../../../run/build/world.ts";
 import { messageAirtime } from "../../../../run/checks/message-fit.ts";
+import type { BuiltProtocol } from "../../../../run/plan/built-protocol.ts";
+import type { BuiltWorld } from "../../../../run/plan/built-world.ts";
 import type { FreeSettings } from "../../../../scenario/description.ts";
 import type { RadioOption } from "../radio-options.ts";
 import type { Readings } from "../readings.ts";

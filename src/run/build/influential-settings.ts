@@ -7,9 +7,9 @@ import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { FEWER_FRAMES, type InfluentialSetting } from "../../../sim/radio/radio-advice.ts";
 import type { RawRadioSettings } from "../../../sim/radio/radio-site.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
+import { type FoundSetting, findSetting } from "../../scenario/find-setting.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { type FoundSetting, findSetting } from "../checks/find-setting.ts";
 
 /** Only with TCP. */
 const SEGMENTS: InfluentialSetting = {

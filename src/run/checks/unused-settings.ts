@@ -4,10 +4,10 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { SettingsDecoder, settingDefault } from "../../scenario/decode.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import { encodeSetting } from "../../scenario/encode.ts";
+import { findSetting } from "../../scenario/find-setting.ts";
 import { isWithin, overriddenPaths, scenarioOfProtocols, splitByNetwork } from "../../scenario/network-overrides.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { isSettings } from "../../scenario/shape.ts";
-import { findSetting } from "./find-setting.ts";
 import { findInactiveSettings, type InactiveSetting } from "./inactive-settings.ts";
 
 /** Lists the written settings that have no effect in any of the scenarios: those of a run, or the cells of a sweep. */

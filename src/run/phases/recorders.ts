@@ -1,5 +1,4 @@
 import { RelayRecord } from "../diagnoses/projection.ts";
-import { observeTrickle, type TrickleRecord } from "../diagnoses/trickle.ts";
 import { ServiceRecord } from "../life/service-record.ts";
 import type { RecoveryMeter } from "../metrics/fault-recovery.ts";
 import { AirtimeRecord } from "../metrics/throughput.ts";
@@ -21,6 +20,7 @@ import { RunRecord } from "../recorders/run-record.ts";
 import { SetUpRecord } from "../recorders/setup-overhead.ts";
 import { StartupRecord } from "../recorders/startup-cost.ts";
 import { observeTexts, type TextRecord } from "../recorders/text-decisions.ts";
+import { observeTrickle, type TrickleRecord } from "../recorders/trickle.ts";
 import type { EventRows } from "../tables/event-tables.ts";
 import type { RunCollector } from "../tables/run-collector.ts";
 import type { Observation, ProtocolRunOptions } from "./protocol-run-options.ts";

@@ -3,8 +3,8 @@
 import type { Parameter } from "../../../../../../models/base/parameters.ts";
 import { shellCommand } from "../../../../../../models/base/shell-command.ts";
 import { US_PER_MIN, US_PER_MS, US_PER_S } from "../../../../../../models/base/units.ts";
-import { type FoundSetting, findSetting } from "../../../../../run/checks/find-setting.ts";
 import { scenarioDescription } from "../../../../../scenario/description.ts";
+import { type FoundSetting, findSetting } from "../../../../../scenario/find-setting.ts";
 import { printQuantity } from "../../../../../scenario/quantity.ts";
 import type { Scenario } from "../../../../../scenario/resolved.ts";
 import type { AdjustableSetting, SettingStep } from "../../messages.ts";

@@ -1,5 +1,5 @@
 /** Looks up a setting's declaration and value by path. */
-import type { Parameter, Parameters } from "../../../models/base/parameters.ts";
+import type { Parameter, Parameters } from "../../models/base/parameters.ts";
 
 export interface FoundSetting {
   readonly parameter: Parameter;

@@ -9,7 +9,7 @@ import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { type LifetimeInput, nodeLifetimeDays } from "../energy/battery-lifetime.ts";
 import { lifetimeInput, type WarmupTotals } from "../energy/node-energy.ts";
-import { routingBytesIn } from "../recorders/layer-breakdown.ts";
+import { routingBytesIn } from "./layer-breakdown.ts";
 
 /** A timer that is still slowing down after the warm-up. */
 export interface SlowingTimer {

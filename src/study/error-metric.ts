@@ -1,5 +1,5 @@
 /** The metric in which the quality of the subscribers' estimates is compared, and when two values count as equal. */
-import { UNKNOWN_SHARE_MAX } from "../run/metrics/declared/estimation-metrics.ts";
+import { UNKNOWN_SHARE_MAX } from "../run/evaluation/reading-errors.ts";
 import { type Estimate, estimateMetric } from "./estimate.ts";
 import type { Arm, Study } from "./study.ts";
 

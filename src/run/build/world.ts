@@ -30,11 +30,9 @@ import {
 } from "../checks/checks.ts";
 import { coarserFilterWarnings } from "../checks/coarser-filter.ts";
 import { destroyedAlarmWarnings } from "../checks/destroyed-alarms.ts";
-import { type SampledValues, sampledValues, typicalValue } from "../checks/encoder-range.ts";
 import { faultLifetimeWarnings, silentLogWarnings } from "../checks/fault-warnings.ts";
 import { percentWarnings } from "../checks/percent-unit.ts";
 import { trackWarnings } from "../checks/track-checks.ts";
-import type { NamedGroups } from "../metrics/group-metrics.ts";
 import type { BuiltWorld } from "../plan/built-world.ts";
 import {
   buildEvaluationSetup,
@@ -56,7 +54,7 @@ import { defaultGatewayNames } from "../site/gateways.ts";
 import { buildLinkNetwork, type NetworkPlan } from "../site/link-network.ts";
 import { findMobility } from "../site/movement.ts";
 import { findNearbySubscriptions, type NearbySubscriptions } from "../site/nearby-subscriptions.ts";
-import { checkGroups, groupAssumptions, namedGroups, rolesInGroups } from "../site/node-groups.ts";
+import { checkGroups, groupAssumptions, type NamedGroups, namedGroups, rolesInGroups } from "../site/node-groups.ts";
 import { checkNamesFit, checkNodeNames } from "../site/node-names.ts";
 import { radioRemedies, terrainWarnings } from "../site/node-placement.ts";
 import { mainsAssumptions, mainsWarnings, surveyNotes, withRolesOverLinks } from "../site/node-roles.ts";
@@ -72,6 +70,7 @@ import { buildRadioNetwork } from "../site/radio-network.ts";
 import { buildRadioTopology } from "../site/radio-topology.ts";
 import { routingTree } from "../site/relay-loss.ts";
 import { resolveRouting } from "../site/rpl.ts";
+import { type SampledValues, sampledValues, typicalValue } from "../site/sampled-values.ts";
 import { readSiteNames, type SiteNames, siteAssumptions, withSiteNotes } from "../site/site-names.ts";
 import { assignSubscribers, NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
 import { type AssignedTracks, assignTracks, namesInTracks, readTrackFiles } from "../site/track-site.ts";

@@ -5,8 +5,8 @@ import type { Protocol } from "../../../sim/host.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
+import { isWritten } from "../../scenario/written-settings.ts";
 import { SetupError } from "../base/setup-error.ts";
-import { isWritten } from "./unused-settings.ts";
 
 /** @throws SetupError if the protocol has its own MAC, and the radio has no transceiver for it or something needs the built-in MAC */
 export function checkOwnMac(name: string, protocol: Protocol, { medium: { kind }, nodes }: WorldSpec): void {

@@ -1,13 +1,9 @@
 /** Finds the settings that a user wrote and that have no effect. It builds nothing, so a sweep can check many cells. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { SettingsDecoder, settingDefault } from "../../scenario/decode.ts";
-import { scenarioDescription } from "../../scenario/description.ts";
-import { encodeSetting } from "../../scenario/encode.ts";
-import { findSetting } from "../../scenario/find-setting.ts";
 import { isWithin, overriddenPaths, scenarioOfProtocols, splitByNetwork } from "../../scenario/network-overrides.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
-import { isSettings } from "../../scenario/shape.ts";
+import { isWritten, valueInMappings } from "../../scenario/written-settings.ts";
 import { findInactiveSettings, type InactiveSetting } from "./inactive-settings.ts";
 
 /** Lists the written settings that have no effect in any of the scenarios: those of a run, or the cells of a sweep. */
@@ -16,7 +12,7 @@ export function findUnusedSettings(scenarios: readonly Scenario[]): InactiveSett
   const written = inactive.flatMap((found, i) => found.filter(({ path }) => isWritten(scenarios[i], path.split("."))));
   return [...Map.groupBy(written, ({ path }) => path)].flatMap(([path, [first]]) => {
     const isActive = ({ readable }: Scenario, i: number) =>
-      valueAt(readable, path.split(".")) !== undefined && !inactive[i].some((setting) => setting.path === path);
+      valueInMappings(readable, path.split(".")) !== undefined && !inactive[i].some((setting) => setting.path === path);
     return scenarios.some(isActive) ? [] : [first];
   });
 }
@@ -61,35 +57,4 @@ function withOmittedProtocols({ settings, replacesProtocols }: Scenario): Settin
   return replacesProtocols
     ? ({ ...settings, protocols: { ...settings.protocols, "": { kind: "" } } } as unknown as Settings)
     : settings;
-}
-
-/** Resolved scenarios (`resolved.yaml`, checkpoints, `--only`) list every default, so in a complete mapping only changed values count. */
-export function isWritten({ written, readable, sensorUnit }: Scenario, path: readonly string[]): boolean {
-  const [owner, resolved] = [written, readable].map((root) => valueAt(root, path.slice(0, -1)));
-  const key = path.at(-1)!;
-  if (!isSettings(owner)) return key === "kind" && owner !== undefined;
-  if (owner[key] === undefined || !isSettings(resolved)) return false;
-  if (!isComplete(owner, resolved)) return true;
-  const { settings, protocol } = scenarioDescription;
-  const found =
-    path[0] === "protocols"
-      ? findSetting(path.slice(1), { [path[1]]: protocol }, readable.protocols)
-      : findSetting(path, settings, readable);
-  const usual = found && settingDefault(found.parameter);
-  if (found === undefined || usual === undefined) return true;
-  const normalised = encodeSetting(found.parameter, new SettingsDecoder().decode(found.parameter, usual), sensorUnit);
-  return JSON.stringify(normalised) !== JSON.stringify(found.value);
-}
-
-/** Whether every key of a resolved value is written, at any depth. A model's `revision` is no default, since opening the scenario adds it. */
-function isComplete(written: unknown, resolved: unknown): boolean {
-  if (!isSettings(resolved)) return written !== undefined;
-  return (
-    isSettings(written) &&
-    Object.entries(resolved).every(([key, value]) => key === "revision" || isComplete(written[key], value))
-  );
-}
-
-function valueAt(root: unknown, path: readonly string[]): unknown {
-  return path.reduce((at, key) => (isSettings(at) ? at[key] : undefined), root);
 }

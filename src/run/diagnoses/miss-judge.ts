@@ -11,11 +11,11 @@ import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { World } from "../../../sim/world.ts";
 import type { SettledFlow } from "../metrics/settling.ts";
 import type { BuiltProtocol } from "../plan/built-protocol.ts";
+import { forwardingTests } from "../plan/flood-hops.ts";
 import { CONGESTION_LOAD, computeChannelLoad } from "../recorders/channel-load.ts";
 import type { LossKind, LossRecord } from "../recorders/loss-record.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
-import { forwardingTests } from "./hop-limit.ts";
 
 /** A message counts as under way for at least this long, beside strobes and slow frames. Our choice. */
 const UNDER_WAY_US = 1_000_000;

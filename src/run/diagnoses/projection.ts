@@ -1,48 +1,10 @@
 /** Diagnoses of a finished run that is shorter than a life: what a longer life would change, and the run cannot show. */
+
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import type { Fact } from "../../../sim/host.ts";
-import type { World } from "../../../sim/world.ts";
-import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { NodeLifetimes } from "../energy/battery-lifetime.ts";
 import type { FollowedLife } from "../life/follow-life.ts";
 import type { RunTotals } from "../metrics/run-totals.ts";
-import type { Recorder } from "../recorders/recorder.ts";
-
-/** Finds out whether any node depends on a battery-powered relay. */
-export class RelayRecord implements Recorder {
-  /** The battery-powered nodes that forwarded a message, and those on a route, which a flood does not use. */
-  readonly forwarders = new Set<number>();
-  readonly parents = new Set<number>();
-  private readonly nodes: WorldSpec["nodes"];
-  private readonly mayRelay: boolean;
-
-  /** @param mayRelay false for a protocol that reaches gateways only directly, whatever routes exist */
-  constructor(nodes: WorldSpec["nodes"], mayRelay: boolean) {
-    this.nodes = nodes;
-    this.mayRelay = mayRelay;
-  }
-
-  noted(node: number, fact: Fact): void {
-    if (fact === "forwarded" && this.nodes[node].battery !== undefined) this.forwarders.add(node);
-  }
-
-  begin(world: World): void {
-    this.readRoutes(world);
-  }
-
-  end(world: World): void {
-    this.readRoutes(world);
-  }
-
-  /** The routes are read before the run and after it: a dead relay is on no route, and moving nodes find theirs later. */
-  private readRoutes({ network }: World): void {
-    if (!this.mayRelay) return;
-    for (const node of this.nodes.keys()) {
-      const parent = network.nextHopToGateway(node);
-      if (parent !== undefined && this.nodes[parent].battery !== undefined) this.parents.add(parent);
-    }
-  }
-}
+import type { RelayRecord } from "../recorders/relay-record.ts";
 
 /** A battery with this share left counts as drained. Dead nodes miss their limits, so a test must be able to end before. Our choice. */
 const DRAINED_SHARE = 0.1;

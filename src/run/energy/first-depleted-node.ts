@@ -4,6 +4,7 @@ import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { EnergyByState } from "../base/metric-types.ts";
+import type { GroupRole } from "../site/node-groups.ts";
 import { type LifetimeInput, type NodeLifetimes, steadyCurrentA } from "./battery-lifetime.ts";
 import { type LifetimeBasis, lifetimeInput, nodeEnergyByState, type WarmupTotals } from "./node-energy.ts";
 
@@ -16,7 +17,7 @@ export interface BatteryDrain extends EnergyByState {
 export interface FirstBattery {
   readonly node: string;
   /** The node's role group; absent if it is in neither. */
-  readonly among?: "relays" | "leaves";
+  readonly among?: GroupRole;
   /** Whether it forwarded a message, or is on another node's route. */
   readonly isRelay?: boolean;
   /** Whether its charge would outlast the battery. */
@@ -36,7 +37,7 @@ export function findFirstDepleted(
   basis: LifetimeBasis,
   lifetimes: NodeLifetimes,
   relays: ReadonlySet<number>,
-  groups: readonly FirstBattery["among"][] = [],
+  groups: readonly (GroupRole | undefined)[] = [],
 ): FirstBattery | undefined {
   const { baseline } = basis;
   const shortest = lifetimes.reduce((min, lifetime) => Math.min(min, lifetime?.days ?? min), Number.POSITIVE_INFINITY);

@@ -3,10 +3,30 @@
 import { MS_PER_S, US_PER_MS, US_PER_S } from "../../../models/base/units.ts";
 import type { LogMapping, SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { AlarmOutcome } from "../result/result.ts";
 import type { AlarmRule } from "../truth/alarm-intervals.ts";
 import { type EventIntervals, lastStartedIndex } from "../truth/detection.ts";
 import { EventFinder, GroundTruth } from "../truth/ground-truth.ts";
+
+/**
+ * The outcome of one logged alarm at one node in one run, as seen by the sink or the first subscriber.
+ * `source` and `startMs` identify the alarm across all replays, whatever the node, offset, excerpt, speed or run length. If the log wraps
+ * around within an alarm, the longer piece counts. Alarms from different excerpts that play back to back count as one, under the first
+ * one's start.
+ */
+export interface AlarmOutcome {
+  /** The node's name in the scenario. */
+  readonly node: string;
+  /** The node in the log that it belongs to, or "" if the log has no nodes. */
+  readonly source: string;
+  /** Its start in log time: ms since 1970 UTC, or the log's own count if it has no dates. Of alarms in one millisecond, each takes the next free one. */
+  readonly startMs: number;
+  /** Its duration in log time, even if only part was played. */
+  readonly lastsS: number;
+  /** Detection delay in simulated time; `null` if missed. */
+  readonly delayS: number | null;
+  /** Simulated time from its end until the estimate left alarm; `null` if missed or still active at the end. */
+  readonly staleS: number | null;
+}
 
 /** The alarms of a whole log. */
 interface LogAlarms extends EventIntervals {

@@ -1,8 +1,8 @@
 /** The all-clears of a log of messages, and whether a subscriber receives them. Without one, an operator never sees an alarm end. */
 
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { UpdateSeries } from "../recorders/estimate-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
+import type { UpdateSeries } from "../truth/detection.ts";
 import { textAt } from "../truth/subject-events.ts";
 
 /** An all-clear and its immediate repeats. It ends at its node's next other message. */

@@ -1,9 +1,10 @@
 /** How the error of the estimates changes during the measured time. */
-import { UNKNOWN_SHARE_MAX } from "../metrics/declared/estimation-metrics.ts";
+
 import type { UpdateAfterMiss } from "../recorders/estimate-record.ts";
 import type { EvaluationInput } from "../truth/evaluation-rules.ts";
 import type { EvaluationTotals } from "./evaluation-totals.ts";
 import { heartbeatGuarantee } from "./failure-detection.ts";
+import { UNKNOWN_SHARE_MAX } from "./reading-errors.ts";
 
 /** The wait for first estimates after the warm-up. */
 export interface FirstEstimates {

@@ -2,7 +2,7 @@
 
 import type { TimeQuantiles } from "../base/metric-types.ts";
 import { NumberColumn } from "../base/number-column.ts";
-import type { UpdateSeries } from "../recorders/estimate-record.ts";
+import type { UpdateSeries } from "../truth/detection.ts";
 import type { StateTally } from "../truth/state-tally.ts";
 import type { ReadingErrors } from "./reading-errors.ts";
 

@@ -1,8 +1,8 @@
 /** Chart data: one subscriber's estimates of selected nodes, with the ground truth. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { EstimateRecord, UpdateSeries } from "../recorders/estimate-record.ts";
-import { type EventIntervals, firstAfterWarmup } from "../truth/detection.ts";
+import type { EstimateRecord } from "../recorders/estimate-record.ts";
+import { type EventIntervals, firstAfterWarmup, type UpdateSeries } from "../truth/detection.ts";
 import { isSubscribed } from "../truth/evaluated-subscribers.ts";
 import { hasLimit, rulesFor, type TruthInput } from "../truth/evaluation-rules.ts";
 import { EventFinder, GroundTruth } from "../truth/ground-truth.ts";

@@ -1,8 +1,6 @@
 /** Evaluates subscribers' estimates against the ground truth, by the same rules for every protocol. */
 
 import { sharedSymbols } from "../../../models/base/symbolic-samples.ts";
-import { computeMetricGroup } from "../base/metric-types.ts";
-import { ESTIMATION_METRICS } from "../metrics/declared/estimation-metrics.ts";
 import type { EstimateRecord } from "../recorders/estimate-record.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
@@ -53,7 +51,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
   if (input.rules.isUntested && totals.slowestAlarm?.delayS !== undefined) totals.slowestAlarm = undefined;
   if (traffic !== undefined) addTrafficAges(totals.errors.aoiUs, traffic, input);
   return {
-    metrics: computeMetricGroup(ESTIMATION_METRICS, totals),
+    totals,
     slowestAlarm: totals.slowestAlarm,
     allClears: totals.allClears,
     stateScores: totals.isCompared ? totals.errors.states?.scores() : undefined,

@@ -1,9 +1,10 @@
 /** The result of evaluating subscribers' estimates against the ground truth. */
 
-import type { AlarmOutcome, BeliefMetrics } from "../result/result.ts";
 import type { StateScores } from "../truth/state-tally.ts";
+import type { AlarmOutcome } from "./alarm-outcomes.ts";
 import type { AllClearTally } from "./all-clears.ts";
 import type { FirstEstimates } from "./error-settling.ts";
+import type { EvaluationTotals } from "./evaluation-totals.ts";
 import type { SlowestAlarm } from "./slowest-alarm.ts";
 
 /** One step of a piecewise constant series; the value holds until the node's next row. */
@@ -40,7 +41,8 @@ export interface EstimateTrace {
 
 /** Accuracy of the subscribers' estimates. */
 export interface Evaluation {
-  readonly metrics: BeliefMetrics;
+  /** The input of the metrics of estimates. */
+  readonly totals: EvaluationTotals;
   readonly slowestAlarm: SlowestAlarm | undefined;
   readonly allClears: AllClearTally;
   readonly stateScores: StateScores;

@@ -2,10 +2,10 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { EstimateRecord, UpdateSeries } from "../recorders/estimate-record.ts";
+import type { EstimateRecord } from "../recorders/estimate-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { type AlarmIntervals, estimateAlarms } from "../truth/alarm-intervals.ts";
-import { detectEvents, type EventIntervals, lastStartedIndex } from "../truth/detection.ts";
+import { detectEvents, type EventIntervals, lastStartedIndex, type UpdateSeries } from "../truth/detection.ts";
 import type { EvaluationRules, TruthInput } from "../truth/evaluation-rules.ts";
 import { detectStateChanges, stateEstimates } from "../truth/state-changes.ts";
 import { detectSubjectEvents, isSubjectEvents, subjectEstimates } from "../truth/subject-events.ts";

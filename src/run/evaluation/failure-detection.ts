@@ -6,7 +6,8 @@
 import type { Outage } from "../../../sim/node/outages.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { NumberColumn } from "../base/number-column.ts";
-import type { ConnectionStatus, UpdateSeries } from "../recorders/estimate-record.ts";
+import type { ConnectionStatus } from "../recorders/estimate-record.ts";
+import type { UpdateSeries } from "../truth/detection.ts";
 
 /** A node counts as dead after 1.5 heartbeat intervals, as MQTT 3.1.1 (3.1.2.10) prescribes for brokers. Applied to every protocol. */
 export const TIMEOUT_FACTOR = 1.5;

@@ -2,6 +2,9 @@
 import type { PackedQuantities } from "../../../models/base/packed-quantities.ts";
 import { sumBy } from "../../../models/base/sums.ts";
 
+/** Above this `unknownShare`, `nrmse` flatters a protocol enough for a warning. Our choice. */
+export const UNKNOWN_SHARE_MAX = 0.02;
+
 /** Totals of one quantity, in its unit. */
 class QuantityTotals {
   /** ∫ (estimate − truth)² dt over the time with an estimate. */

@@ -4,10 +4,10 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { US_PER_S } from "../../../models/base/units.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { EstimateRecord, UpdateSeries } from "../recorders/estimate-record.ts";
+import type { EstimateRecord } from "../recorders/estimate-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
 import { type AlarmRule, alarmBounds, estimateAlarms } from "../truth/alarm-intervals.ts";
-import type { EventIntervals } from "../truth/detection.ts";
+import type { EventIntervals, UpdateSeries } from "../truth/detection.ts";
 import { type EvaluationInput, type EvaluationRules, rulesFor } from "../truth/evaluation-rules.ts";
 import { matchEvents, type SubscriberView } from "./event-matching.ts";
 

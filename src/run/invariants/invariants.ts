@@ -20,13 +20,12 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { TimedCallback } from "../base/slices.ts";
 import { poolGateways } from "../recorders/payload-record.ts";
-import type { ProtocolResult } from "../result/result.ts";
 import { formatClock } from "../text/time-format.ts";
 import { SpaceChecker } from "./one-space.ts";
 import { PartsChecker } from "./parts.ts";
 import { areDecisive, propertyFields, propertyWarnings } from "./properties.ts";
 import { RecoveryChecker, type WorldFactory } from "./recovery.ts";
-import { RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts";
+import { type CheckResult, RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts";
 import { Watchdog } from "./watchdog.ts";
 
 // Duty-cycle invariant: no node exceeds its band's airtime limit in any hour, however the radio enforces it. Firmware loses its record of
@@ -603,7 +602,7 @@ export class Invariants {
     world: World,
     credited?: ArrayLike<number>,
     hasMessages = true,
-  ): Pick<ProtocolResult, "unchecked" | "properties" | "sometimes"> & { readonly violations: readonly Violation[] } {
+  ): CheckResult & { readonly violations: readonly Violation[] } {
     const warn = (diagnostic: Diagnostic) => this.diagnostics.push(diagnostic);
     const obstacle = this.#watchdog.guard(() => {
       world.assertions!.end();

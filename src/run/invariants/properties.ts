@@ -1,11 +1,12 @@
 /** Sums up a protocol's own assertions at the end of a checked run. */
+
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Assertions, Verdict, Wait } from "../../../sim/node/assertions.ts";
-import type { ProtocolResult } from "../result/result.ts";
 import { formatClock } from "../text/time-format.ts";
+import type { CheckResult } from "./violation.ts";
 
 /** The fields of a result. If an `always` and an `eventually` share a name, the worse verdict counts. */
-export function propertyFields({ verdicts, timesTrue }: Assertions): Pick<ProtocolResult, "properties" | "sometimes"> {
+export function propertyFields({ verdicts, timesTrue }: Assertions): Pick<CheckResult, "properties" | "sometimes"> {
   const violated = [...verdicts.always].filter(([, verdict]) => verdict === "violated");
   const all = [...verdicts.always, ...verdicts.eventually, ...violated];
   return {

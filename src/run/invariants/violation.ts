@@ -1,5 +1,7 @@
 /** The protocol-independent invariants and their violations, as plain data stored with results. */
+
 import { US_PER_S } from "../../../models/base/units.ts";
+import type { Verdict } from "../../../sim/node/assertions.ts";
 
 /** Description of each invariant. */
 export const INVARIANTS = {
@@ -46,6 +48,18 @@ export interface Violation {
   readonly what: string;
   /** Total number of violations. */
   readonly times: number;
+}
+
+/** What checking adds to a protocol's result. */
+export interface CheckResult {
+  /** The first violation of each invariant; omitted unless checked. */
+  readonly violations?: readonly Violation[];
+  /** The invariants that a checked run could not judge, for example for lack of faults. */
+  readonly unchecked?: readonly InvariantName[];
+  /** In a checked run, the verdict on each `always` and `eventually` that was reached. */
+  readonly properties?: { readonly [name: string]: Verdict };
+  /** In a checked run, how often each `host.sometimes` that was reached was true. */
+  readonly sometimes?: { readonly [name: string]: number };
 }
 
 /** Keeps the first violation of each invariant, and counts the others. */

@@ -7,11 +7,9 @@ import { computeQuantiles } from "../base/number-column.ts";
 import { type NodeLifetimes, networkLife, networkLifetimeDays } from "../energy/battery-lifetime.ts";
 import { nodeEnergyByState, worstCaseLifetimeInput } from "../energy/node-energy.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
+import type { NamedGroups } from "../site/node-groups.ts";
 import type { SettledFlow } from "./settling.ts";
 import { type Credit, measureRates } from "./throughput.ts";
-
-/** The node indices of each named group. Groups may overlap. */
-export type NamedGroups = ReadonlyMap<string, readonly number[]>;
 
 export interface GroupInput {
   readonly groups: NamedGroups;

@@ -1,5 +1,7 @@
 /** Extracts the number of missed events from a run's metrics. */
-import type { Metrics } from "../result/result.ts";
+
+import type { MetricsOf } from "../base/metric-types.ts";
+import type { DECLARED_METRICS } from "./catalogue.ts";
 
 /** `missed` out of `total` events. */
 export interface RunMisses {
@@ -9,7 +11,9 @@ export interface RunMisses {
   readonly countsPerEvent: number;
 }
 
-export type MissMetrics = Partial<Pick<Metrics, "missedEvents" | "unheardEvents" | "events" | "trueEvents">>;
+export type MissMetrics = Partial<
+  Pick<MetricsOf<typeof DECLARED_METRICS>, "missedEvents" | "unheardEvents" | "events" | "trueEvents">
+>;
 
 /**
  * Counts undetected alarms or, without an alarm rule, labelled events of which no reading arrived. `null` if no events are defined, none

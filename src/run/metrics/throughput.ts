@@ -3,43 +3,12 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../models/base/units.ts";
-import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
-import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import { type MetricValueTypes, TENTHS } from "../base/metric-types.ts";
+import type { AirtimeRecord } from "../recorders/airtime-record.ts";
 import { type PayloadRecord, poolGateways } from "../recorders/payload-record.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import { samplesTaken } from "./missed-anomalies.ts";
-
-/** Sums the airtime of the data frames that begin after the warm-up, and of those among them that were received. */
-export class AirtimeRecord implements Observer {
-  sentUs = 0;
-  receivedUs = 0;
-  /** Of each node's latest frame: its destination, and its airtime until it is received. */
-  private readonly destination: Int32Array;
-  private readonly unreceivedUs: Float64Array;
-  private readonly warmupUs: number;
-
-  constructor(nodes: number, warmupUs = 0) {
-    this.destination = new Int32Array(nodes);
-    this.unreceivedUs = new Float64Array(nodes);
-    this.warmupUs = warmupUs;
-  }
-
-  frameOnAir(node: number, startUs: number, airtimeUs: number, _bytes: number, to: number, frame: Uint8Array): void {
-    const isCounted = frame.length > 0 && startUs >= this.warmupUs;
-    this.destination[node] = to;
-    this.unreceivedUs[node] = isCounted ? airtimeUs : 0;
-    this.sentUs += this.unreceivedUs[node];
-  }
-
-  frameOutcome(receiver: number, transmitter: number, _atUs: number, outcome: FrameOutcome): void {
-    const to = this.destination[transmitter];
-    if (outcome !== "received" || (to >= 0 && to !== receiver)) return;
-    this.receivedUs += this.unreceivedUs[transmitter];
-    this.unreceivedUs[transmitter] = 0;
-  }
-}
 
 /** `null` where a figure does not apply. The metrics of the same names define them. */
 export interface Throughput {

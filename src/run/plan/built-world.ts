@@ -8,12 +8,11 @@ import type { Medium } from "../../../sim/net/medium.ts";
 import type { ProtocolContext } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
-import type { SampledValues } from "../checks/encoder-range.ts";
-import type { FirstBattery } from "../energy/first-depleted-node.ts";
-import type { NamedGroups } from "../metrics/group-metrics.ts";
 import type { DrawnFault } from "../site/drawn-fault.ts";
 import type { RecoveryPlan } from "../site/faults.ts";
 import type { NetworkPlan } from "../site/link-network.ts";
+import type { GroupRole, NamedGroups } from "../site/node-groups.ts";
+import type { SampledValues } from "../site/sampled-values.ts";
 import type { SiteNames } from "../site/site-names.ts";
 import type { AssignedTracks } from "../site/track-site.ts";
 import type { EvaluationSetup } from "./evaluation-setup.ts";
@@ -41,7 +40,7 @@ export interface BuiltWorld
   /** Evaluation rules and the subscribers evaluated. */
   readonly audience: EvaluationSetup;
   /** Each node's role, if groups are defined by role. */
-  readonly roles: readonly FirstBattery["among"][] | undefined;
+  readonly roles: readonly (GroupRole | undefined)[] | undefined;
   readonly groups: NamedGroups;
   /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;

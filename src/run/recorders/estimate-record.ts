@@ -5,20 +5,10 @@ import { toLocalUs, toSimulationUs } from "../../../models/sensor/sampling-clock
 import { NO_SAMPLE } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NumberColumn } from "../base/number-column.ts";
+import type { UpdateSeries } from "../truth/detection.ts";
 import { type EvaluatedSubscribers, PairIndex } from "../truth/evaluated-subscribers.ts";
 import type { EvaluationInput } from "../truth/evaluation-rules.ts";
 import { PublishedMessages } from "./published-messages.ts";
-
-/** The updates that one subscriber received from one node, in arrival order. */
-export interface UpdateSeries {
-  readonly length: number;
-  /** Arrival time of the i-th update. */
-  atUs(i: number): number;
-  /** When its sample was taken. */
-  takenUs(i: number): number;
-  /** The resulting estimate; NaN if the update carries no value. */
-  value(i: number): number;
-}
 
 /** A linear trend sent with a reading. */
 interface Trend {

@@ -7,9 +7,28 @@ import type { Comparing, Comparison } from "../../../sim/protocol/framework/chan
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { BuiltProtocol } from "../plan/built-protocol.ts";
-import type { TextDecision, TextDecisions } from "../result/result.ts";
 import { textAt } from "../truth/subject-events.ts";
 import type { Recorder } from "./recorder.ts";
+
+/** What a node did with one text. */
+export interface TextDecision {
+  readonly node: string;
+  /** When the text was written. */
+  readonly atS: number;
+  readonly text: string;
+  /** The cosine distance that the filter found; `null` for a node's first text, and without a built-in semantic filter. */
+  readonly distance: number | null;
+  /** The distance that it had to exceed. */
+  readonly threshold: number | null;
+  /** `sent` means published, whether or not it arrived. `unread`: the node was down, or the run ended first. */
+  readonly outcome: "sent" | "unsent" | "unread";
+}
+
+/** The number of texts, with the warm-up, and the first of them, node by node. */
+export interface TextDecisions {
+  readonly count: number;
+  readonly first: readonly TextDecision[];
+}
 
 /** About one screen. Our choice. */
 export const MAX_LISTED_TEXTS = 20;

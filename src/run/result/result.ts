@@ -2,61 +2,23 @@
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Crash } from "../../../sim/guest/guest-record.ts";
-import type { Verdict } from "../../../sim/node/assertions.ts";
 import type { RouteService } from "../../../sim/protocol-world-spec.ts";
+import type { ProtocolTitles } from "../../scenario/protocol-titles.ts";
+import type { DerivedSetting } from "../../scenario/resolved.ts";
 import type { UnequalSettings } from "../../scenario/unequal-settings.ts";
 import type { UnspecifiedInput } from "../../scenario/unspecified.ts";
 import type { MetricsOf } from "../base/metric-types.ts";
 import type { FirstBattery } from "../energy/first-depleted-node.ts";
-import type { InvariantName, Violation } from "../invariants/violation.ts";
+import type { AlarmOutcome } from "../evaluation/alarm-outcomes.ts";
+import type { CheckResult } from "../invariants/violation.ts";
 import type { DECLARED_METRICS } from "../metrics/catalogue.ts";
 import type { ESTIMATION_METRICS } from "../metrics/declared/estimation-metrics.ts";
+import type { TextDecisions } from "../recorders/text-decisions.ts";
 import type { DrawnFault } from "../site/drawn-fault.ts";
 import type { Validation } from "../validation/statement.ts";
 import type { FaultImpactReport } from "./fault-impact.ts";
 import type { Footing } from "./footing.ts";
 import type { RunFilter, SharedSettings, SiteHardware } from "./stated-settings.ts";
-
-/**
- * The outcome of one logged alarm at one node in one run, as seen by the sink or the first subscriber.
- * `source` and `startMs` identify the alarm across all replays, whatever the node, offset, excerpt, speed or run length. If the log wraps
- * around within an alarm, the longer piece counts. Alarms from different excerpts that play back to back count as one, under the first
- * one's start.
- */
-export interface AlarmOutcome {
-  /** The node's name in the scenario. */
-  readonly node: string;
-  /** The node in the log that it belongs to, or "" if the log has no nodes. */
-  readonly source: string;
-  /** Its start in log time: ms since 1970 UTC, or the log's own count if it has no dates. Of alarms in one millisecond, each takes the next free one. */
-  readonly startMs: number;
-  /** Its duration in log time, even if only part was played. */
-  readonly lastsS: number;
-  /** Detection delay in simulated time; `null` if missed. */
-  readonly delayS: number | null;
-  /** Simulated time from its end until the estimate left alarm; `null` if missed or still active at the end. */
-  readonly staleS: number | null;
-}
-
-/** What a node did with one text. */
-export interface TextDecision {
-  readonly node: string;
-  /** When the text was written. */
-  readonly atS: number;
-  readonly text: string;
-  /** The cosine distance that the filter found; `null` for a node's first text, and without a built-in semantic filter. */
-  readonly distance: number | null;
-  /** The distance that it had to exceed. */
-  readonly threshold: number | null;
-  /** `sent` means published, whether or not it arrived. `unread`: the node was down, or the run ended first. */
-  readonly outcome: "sent" | "unsent" | "unread";
-}
-
-/** The number of texts, with the warm-up, and the first of them, node by node. */
-export interface TextDecisions {
-  readonly count: number;
-  readonly first: readonly TextDecision[];
-}
 
 export type {
   ByLayer,
@@ -67,9 +29,8 @@ export type {
   ServiceLife,
   TimeQuantiles,
 } from "../base/metric-types.ts";
-
-import type { ProtocolTitles } from "../../scenario/protocol-titles.ts";
-import type { DerivedSetting } from "../../scenario/resolved.ts";
+export type { AlarmOutcome } from "../evaluation/alarm-outcomes.ts";
+export type { TextDecision, TextDecisions } from "../recorders/text-decisions.ts";
 
 /**
  * Accuracy of the subscribers' estimates, aggregated over all evaluated pairs of a sensing node and another subscriber. Ground truth
@@ -81,7 +42,7 @@ export interface BeliefMetrics extends MetricsOf<typeof ESTIMATION_METRICS> {}
 export interface Metrics extends MetricsOf<typeof DECLARED_METRICS> {}
 
 /** One protocol's part of a result. */
-export interface ProtocolResult {
+export interface ProtocolResult extends CheckResult {
   /** The protocol's kind in the scenario, whatever its name: "mqtt", "resonance" … */
   readonly kind: string;
   /** What it sends of a window, if its setting `of` is given. */
@@ -110,14 +71,6 @@ export interface ProtocolResult {
   readonly filter?: RunFilter;
   /** The first crash at each place of a program or firmware; omitted if there was none. */
   readonly crashes?: readonly Crash[];
-  /** The first violation of each invariant; omitted unless checked. */
-  readonly violations?: readonly Violation[];
-  /** The invariants that a checked run could not judge, for example for lack of faults. */
-  readonly unchecked?: readonly InvariantName[];
-  /** In a checked run, the verdict on each `always` and `eventually` that was reached. */
-  readonly properties?: { readonly [name: string]: Verdict };
-  /** In a checked run, how often each `host.sometimes` that was reached was true. */
-  readonly sometimes?: { readonly [name: string]: number };
   /** Notes on what the settings mean here ("θ = 0.35 is 21 Hz here"). */
   readonly notes: readonly string[];
 }

@@ -1,8 +1,7 @@
 /** Access to the input files that a scenario names. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
-import type { EncodeTexts, ListWords } from "../../../models/encoder/text-network.ts";
-import type { StoredVectors } from "../store/stored-vectors.ts";
+import type { EncodedText, EncodeTexts, ListWords } from "../../../models/encoder/text-network.ts";
 
 /** A file in chunks, with a hash that identifies its content. */
 export type LongText = Iterable<string> & { readonly sha256?: string | undefined };
@@ -19,4 +18,16 @@ export interface FileTexts {
   readonly words?: ListWords | undefined;
   /** What `encoded` and `words` have supplied so far. */
   readonly usedVectors?: StoredVectors;
+}
+
+/** The vectors of texts, in the form in which a result folder keeps them. */
+export interface StoredVectors {
+  /** The commit that each `model@revision` named. */
+  readonly commits: Map<string, string>;
+  /** The vectors by `networkKey`, and then by text. */
+  readonly networks: Map<string, Map<string, EncodedText>>;
+  /** The words from which anchors were drawn, by `networkKey`. */
+  readonly words: Map<string, readonly string[]>;
+  /** Whether a float model's vectors also stand for `weights: ternary`, as in folders that predate its rounding. */
+  predatesRounding: boolean;
 }

@@ -5,8 +5,6 @@ import { etxTree } from "../../../sim/net/etx-tree.ts";
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "../base/setup-error.ts";
-import type { FirstBattery } from "../energy/first-depleted-node.ts";
-import type { NamedGroups } from "../metrics/group-metrics.ts";
 import type { Vertex } from "./nodes.ts";
 
 /** The settings that determine group membership. */
@@ -134,6 +132,9 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
   });
 }
 
+/** The node indices of each named group. Groups may overlap. */
+export type NamedGroups = ReadonlyMap<string, readonly number[]>;
+
 /** The members of each group that has a name. */
 export function namedGroups({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): NamedGroups {
   const members = groups.map((): number[] => []);
@@ -141,11 +142,14 @@ export function namedGroups({ groups = [] }: GroupSettings, vertices: readonly V
   return new Map(groups.flatMap(({ name }, group) => (name === undefined ? [] : [[name, members[group]] as const])));
 }
 
+/** The roles by which a group can select its nodes. */
+export type GroupRole = "relays" | "leaves";
+
 /** Each node's role according to its groups; `undefined` without groups. */
 export function rolesInGroups(
   { groups = [] }: GroupSettings,
   vertices: readonly Vertex[],
-): readonly FirstBattery["among"][] | undefined {
+): readonly (GroupRole | undefined)[] | undefined {
   if (groups.length === 0) return undefined;
   return vertices.map((vertex) => {
     const roles = (vertex.groups ?? []).map((group) => groups[group].who);

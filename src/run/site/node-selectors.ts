@@ -4,8 +4,8 @@ import type { Position } from "../../../models/placement/placement.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import type { SettingPath } from "../../scenario/value-error.ts";
 import { SetupError } from "../base/setup-error.ts";
-import type { NamedGroups } from "../metrics/group-metrics.ts";
 import type { FaultSettings } from "./drawn-fault.ts";
+import type { NamedGroups } from "./node-groups.ts";
 import { mainRelay, routingTree } from "./relay-loss.ts";
 
 /** The network from which nodes are selected. */

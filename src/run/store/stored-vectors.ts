@@ -1,18 +1,11 @@
 /** The vectors that a result used. With them, its folder is repeated without the neural networks that computed them. */
+
 import { UnusableEncoderError } from "../../../models/encoder/encoder-model.ts";
 import type { EncodedText } from "../../../models/encoder/text-network.ts";
+import type { StoredVectors } from "../site/file-texts.ts";
 import { sha256Hex } from "./sha256.ts";
 
-export interface StoredVectors {
-  /** The commit that each `model@revision` named. */
-  readonly commits: Map<string, string>;
-  /** The vectors by `networkKey`, and then by text. */
-  readonly networks: Map<string, Map<string, EncodedText>>;
-  /** The words from which anchors were drawn, by `networkKey`. */
-  readonly words: Map<string, readonly string[]>;
-  /** Whether a float model's vectors also stand for `weights: ternary`, as in 0.13.0. */
-  predatesRounding: boolean;
-}
+export type { StoredVectors };
 
 /** A vector is written as little-endian 32-bit floats, in Base64. */
 type Row = readonly [text: string, operations: number, weightCount: number, vector: string];

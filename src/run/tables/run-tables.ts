@@ -111,7 +111,8 @@ export class Tabulation {
   add(protocol: string, world: World, observations: RunObservations): void {
     const { record, collector, evaluation, estimates, coherence, alignment } = observations;
     this.links ??= buildLinksTable(world);
-    this.evaluations.push({ protocol, evaluation, estimates });
+    const { missedEvents, trace } = evaluation;
+    this.evaluations.push({ protocol, evaluation: { missedEvents, trace }, estimates });
     this.addNodes(protocol, world, observations);
     this.addCoherence(protocol, coherence);
     for (const sample of alignment.history(world.spec.durationUs)) this.alignment.push({ protocol, ...sample });

@@ -1,5 +1,6 @@
 /** Formats readings and counts for explanations. */
-import type { BuiltWorld } from "../plan/built-world.ts";
+
+import type { ProtocolContext } from "../../../sim/protocol/framework/protocol-model.ts";
 
 /** At most four significant digits: "0.11", "58.25", "12,030". */
 export function formatFigure(value: number): string {
@@ -7,7 +8,10 @@ export function formatFigure(value: number): string {
 }
 
 /** A reading with its unit: "58.25 Hz". */
-export function formatReading(value: number, { context }: Pick<BuiltWorld, "context">): string {
+export function formatReading(
+  value: number,
+  { context }: { readonly context: Pick<ProtocolContext, "sensorUnit"> },
+): string {
   return `${formatFigure(value)}${context.sensorUnit === undefined ? "" : ` ${context.sensorUnit}`}`;
 }
 

@@ -3,8 +3,7 @@ import { isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { NumberColumn } from "../base/number-column.ts";
-import type { UpdateSeries } from "../recorders/estimate-record.ts";
-import type { AlarmUpdates } from "./detection.ts";
+import type { AlarmUpdates, UpdateSeries } from "./detection.ts";
 
 /** The scenario's alarm rule; exactly one condition is set. */
 export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;

@@ -1,6 +1,17 @@
 /** Matches an estimate's alarms to ground-truth events: detections and false alarms. */
 import { bisectFirst } from "../statistics/bisect.ts";
 
+/** The updates that one subscriber received from one node, in arrival order. */
+export interface UpdateSeries {
+  readonly length: number;
+  /** Arrival time of the i-th update. */
+  atUs(i: number): number;
+  /** When its sample was taken. */
+  takenUs(i: number): number;
+  /** The resulting estimate; NaN if the update carries no value. */
+  value(i: number): number;
+}
+
 /** One node's ground-truth events as [start, end), disjoint and in time order. */
 export interface EventIntervals {
   readonly startUs: Float64Array;

@@ -2,9 +2,8 @@
 import { stateOfValue } from "../../../models/base/signal-windows.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { NumberColumn } from "../base/number-column.ts";
-import type { UpdateSeries } from "../recorders/estimate-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
-import { lastStartedIndex } from "./detection.ts";
+import { lastStartedIndex, type UpdateSeries } from "./detection.ts";
 import { ordinalAt, type SubjectEvents } from "./subject-events.ts";
 
 /**

@@ -1,8 +1,7 @@
 /** Events in texts and multi-quantity samples, defined by their subject, and their detection. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import { NumberColumn } from "../base/number-column.ts";
-import type { UpdateSeries } from "../recorders/estimate-record.ts";
-import { type EventIntervals, lastStartedIndex } from "./detection.ts";
+import { type EventIntervals, lastStartedIndex, type UpdateSeries } from "./detection.ts";
 
 /** Events of one node's messages. */
 export interface SubjectEvents extends EventIntervals {

@@ -1,9 +1,11 @@
 // An encoder maps readings within its `range` to vectors. Before a run, a subset of the sensors' samples is compared with that range.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { rangeWarnings, sampledValues } from "../../../src/run/checks/encoder-range.ts";
+import { rangeWarnings } from "../../../src/run/checks/encoder-range.ts";
+import { sampledValues } from "../../../src/run/site/sampled-values.ts";
 import { runText } from "../../support/scenarios.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 

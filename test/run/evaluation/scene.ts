@@ -5,8 +5,10 @@ import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { computeMetricGroup } from "../../../src/run/base/metric-types.ts";
 import { evaluateEstimates } from "../../../src/run/evaluation/evaluate.ts";
 import type { Evaluation } from "../../../src/run/evaluation/evaluation-result.ts";
+import { ESTIMATION_METRICS } from "../../../src/run/metrics/declared/estimation-metrics.ts";
 import { EstimateRecord } from "../../../src/run/recorders/estimate-record.ts";
 import { selectSubscribers } from "../../../src/run/truth/evaluated-subscribers.ts";
 import type { EvaluationInput, EvaluationRules } from "../../../src/run/truth/evaluation-rules.ts";
@@ -68,7 +70,8 @@ export function evaluateScene(scene: Scene): Evaluation {
     heartbeats: heartbeats ?? [],
     diedUs: Float64Array.from(nodes, (_, node) => (node === 0 ? diedUs : subscribersDiedUs)),
   };
-  return evaluateEstimates(recordOf(scene, nodes), subject);
+  const evaluation = evaluateEstimates(recordOf(scene, nodes), subject);
+  return { ...evaluation, metrics: computeMetricGroup(ESTIMATION_METRICS, evaluation.totals) };
 }
 
 function nodesOf(scene: Scene): NodeSpec[] {

@@ -5,9 +5,9 @@ import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { surveySources } from "../../scenario/describe-traffic.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { MetricNeed } from "../base/metric-types.ts";
-import { parseLimits, parseObjective } from "../expect/parse-verdict.ts";
 import { neededFor } from "../metrics/registry.ts";
 import { findMobility } from "../site/movement.ts";
+import { parseLimits, parseObjective } from "./parse-verdict.ts";
 
 interface NeedRule {
   /** False only if the settings rule it out; files and users' models may provide anything. */

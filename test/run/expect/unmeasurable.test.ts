@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { workloadWarnings } from "../../../src/run/checks/workload.ts";
+import { workloadWarnings } from "../../../src/run/build/workload.ts";
 import { metricValue } from "../../../src/run/metrics/metric-value.ts";
 import { METRIC_ENTRIES } from "../../../src/run/metrics/registry.ts";
 import { bearings, runText, scenarioOf } from "../../support/scenarios.ts";

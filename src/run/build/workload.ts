@@ -4,8 +4,8 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import { US_PER_DAY, US_PER_S } from "../../../models/base/units.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import { unmeasurableWarnings } from "../expect/unmeasurable.ts";
 import { findDirectSpan } from "../plan/life-plan.ts";
-import { unmeasurableWarnings } from "./unmeasurable.ts";
 
 /** Samples are the cheapest work, at some ten million a second, so this many take minutes. Our choice. */
 const MANY_EVENTS = 1e9;

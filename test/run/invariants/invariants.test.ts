@@ -1,11 +1,14 @@
 // Invariants are checks that watch a whole run. Each is tested here with a deliberately faulty protocol, battery or energy ledger.
 // `violationsOf(network, protocol, tamper?)` runs a network and returns its violations as "invariant: description"; `tamper`
 // alters the simulation beforehand. `test/sim/faults/` checks that correct protocols violate nothing.
+
 import { describe, expect, it } from "vitest";
 import { createKibam } from "../../../models/battery/kibam.ts";
 import { POWER_STATE } from "../../../sim/energy/ledger.ts";
 import { World } from "../../../sim/world.ts";
-import { DutyCycleChecker, MemoryChecker, MessageChecker } from "../../../src/run/invariants/invariants.ts";
+import { DutyCycleChecker } from "../../../src/run/invariants/duty-cycle.ts";
+import { MemoryChecker } from "../../../src/run/invariants/memory.ts";
+import { MessageChecker } from "../../../src/run/invariants/messages.ts";
 import { Violations } from "../../../src/run/invariants/violation.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { withOutages } from "../../support/drawn-faults.ts";

@@ -1,9 +1,10 @@
 /** The layering of the source tree: `MAY_IMPORT` lists what each folder may import. Each check is also tried on a faulty example. */
+import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { ADDONS } from "../../src/addons/assembled.ts";
 import { has, isCode, projectFiles, read, resolveFrom } from "../../src/tools/project.ts";
 import { circular, featureGraph, forbiddenImports, importsOf, loadedWith, unreachable } from "./imports.ts";
-import { MAY_IMPORT, TOP_LEVEL } from "./parts.ts";
+import { MAY_IMPORT, RUN_ORDER, TOP_LEVEL } from "./parts.ts";
 
 const code = projectFiles().filter(isCode);
 const sources = new Map(code.map((path) => [path, read(path)]));
@@ -55,24 +56,27 @@ describe("imports", () => {
     ["models/link/link.ts", `import type { Host } from "../../sim/host.ts";`],
     ["src/views/run/x.ts", `import type { WorldSpec } from "../../../sim/world-spec.ts";`],
     ["src/views/run/x.ts", `import { VERSION } from "../../run/version.ts";`],
-    ["src/run/x.ts", `import type { Study } from "../study/study.ts";`],
+    ["src/run/run.ts", `import type { Study } from "../study/study.ts";`],
     ["src/run/metrics/declared/x.ts", `import { lifeDays } from "../life.ts";`],
     ["src/run/run.ts", `const { main } = await import("../cli/main.ts");`],
     ["src/platform/node/x.ts", `import { print } from "../cli/terminal.ts";`],
-    ["src/run/x.ts", `import { kinds } from "../addons/text/index.ts";`],
+    ["src/run/run.ts", `import { kinds } from "../addons/text/index.ts";`],
     ["src/index.ts", `export { advise } from "./addons/advise/logs/library.ts";`],
     ["src/addons/text/cli/x.ts", `import { advise } from "../../advise/index.ts";`],
     ["src/addons/text/protocol/x.ts", `import { readFileSync } from "node:fs";`],
     ["src/features/hunt/x.ts", `import { runPart } from "../simulation/simulation.ts";`],
     ["src/views/x.ts", `import { testPair } from "../study/conclusion/decision.ts";`],
     ["src/scenario/x.ts", `import "../addons/commands.ts";`],
-    ["src/run/x.ts", `import "../addons/report-simulator.ts";`],
+    ["src/run/run.ts", `import "../addons/report-simulator.ts";`],
     ["src/features/run/x.ts", `import "../../addons/commands.ts";`],
     ["src/addons/list.ts", `import "./text/cli/encoders.ts";`],
     ["src/addons/browser/platform/substitutes/x.ts", `import "../../../../platform/node/text-file.ts";`],
     ["src/bundle/x.ts", `import "../tools/project.ts";`],
     ["src/index.mjs", `await import("./tools/project.ts");`],
     ["src/tools/x.ts", `import "../../test/support/kinds.ts";`],
+    ["src/run/checks/x.ts", `import type { BuiltScenario } from "../build/build.ts";`],
+    ["src/run/unsorted/x.ts", ""],
+    ["src/run/x.ts", ""],
     ["tools/x.ts", ""],
   ])("from %s are caught: %s", (path, source) => {
     expect(forbiddenImports(path, source)).toHaveLength(1);
@@ -84,6 +88,15 @@ describe("imports", () => {
       expect(forbiddenImports("src/tools/x.ts", `import "${specifier}";`)).toEqual([]);
     },
   );
+
+  it("between the parts of a run are allowed downwards, and caught upwards", () => {
+    const files = RUN_ORDER.map((part) => code.find((path) => path.startsWith(part) && !path.includes("/declared/")));
+    for (const [from, path] of files.entries())
+      for (const [to, target] of files.entries()) {
+        const source = `import "./${posix.relative(posix.dirname(path), target)}";`;
+        expect(forbiddenImports(path, source), `${path}: ${source}`).toHaveLength(to > from ? 1 : 0);
+      }
+  });
 
   it("between features form no cycle", () => {
     expect(circular(featureGraph(sources))).toEqual([]);

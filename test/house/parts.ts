@@ -3,14 +3,43 @@
 /** Top-level folders and the tests' configuration, lowest first. Each imports only itself and those before it. */
 export const TOP_LEVEL = ["models/", "sim/", "reports/", "src/", "scenarios/", "vitest.config.ts", "test/"];
 
+/** The parts of `src/run/`, lowest first. Each imports only itself and those before it. */
+export const RUN_ORDER = [
+  "input-error.ts",
+  "version.ts",
+  "base/",
+  "statistics/",
+  "text/",
+  "site/",
+  "truth/",
+  "plan/",
+  "energy/",
+  "recorders/",
+  "evaluation/",
+  "life/",
+  "invariants/",
+  "metrics/",
+  "validation/",
+  "checks/",
+  "result/",
+  "expect/",
+  "build/",
+  "diagnoses/",
+  "tables/",
+  "phases/",
+  "checkpoint/",
+  "run.ts",
+  "store/",
+].map((part) => `src/run/${part}`);
+
 const ENGINE = ["sim/", "models/"];
 const HOST = ["sim/host.ts", "sim/phy.ts", "sim/lorawan-host.ts", "sim/lorawan/", "models/base/"];
 const FRAMEWORK = ["sim/protocol/framework/", ...HOST];
 const SHARED_PARTS = ["sim/protocol/semantic-filter/", "sim/protocol/gossip/", ...FRAMEWORK];
 /** The list of add-ons with models and file readers, and what it assembles. */
 const LIST = ["src/addons/addon.ts", "src/addons/assembled.ts", "src/addons/list.ts"];
-const RUN = ["src/run/", "src/scenario/", "src/input/", ...LIST, ...ENGINE];
-const STUDY = ["src/study/", ...RUN];
+const BELOW_RUN = ["src/scenario/", "src/input/", ...LIST, ...ENGINE];
+const STUDY = ["src/study/", "src/run/", ...BELOW_RUN];
 const PLATFORM = ["src/platform/node/", "src/bundle/", "reports/", ...STUDY];
 const FEATURES = [
   "src/features/",
@@ -88,7 +117,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
 
   "src/input/": ["src/input/", "models/data/", "models/base/"],
   "src/scenario/": ["src/scenario/", ...LIST, ...ENGINE],
-  "src/run/": RUN,
+  ...Object.fromEntries(RUN_ORDER.map((part, at) => [part, [...RUN_ORDER.slice(0, at + 1), ...BELOW_RUN]])),
   "src/study/": STUDY,
   "src/views/": ["src/views/", "models/base/diagnostics/", "src/study/", "src/run/", "reports/", ...FORMATS],
   "src/platform/node/": PLATFORM,

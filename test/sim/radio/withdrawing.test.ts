@@ -18,7 +18,8 @@ function measure(set) {
   const observers = () => [
     { frameOnAir: (_node, _atUs, _airtimeUs, _bytes, to, frame) => lengths.push(to < 0 ? frame.length : 0) },
   ];
-  const { metrics } = runText(ROOM, set, { observers, check: true }).protocols.p;
+  const { metrics, violations } = runText(ROOM, set, { observers, isChecked: true }).protocols.p;
+  expect(violations).toEqual([]);
   return { metrics, byLength: [...Map.groupBy(lengths.filter(Boolean), Number).values()].map(({ length }) => length) };
 }
 

@@ -72,11 +72,11 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
   const world = buildWorld(scenario, text, dataSeed);
   const protocols = Object.keys(settings.protocols).map((name) => {
     const protocol = buildProtocol(world, name, settings);
-    const ofSizes = [
+    const ofProtocol = [
       ...oversizedMessageWarnings(world, protocol, settings),
       ...burstOverflowWarnings(world, protocol, settings),
     ];
-    return { ...protocol, diagnostics: [...protocol.diagnostics, ...ofSizes] };
+    return { ...protocol, diagnostics: [...protocol.diagnostics, ...ofProtocol] };
   });
   // The network's own warning counts on relays, and names fewer nodes.
   const isReachDiagnosed = protocols.every((built) =>

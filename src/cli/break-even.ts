@@ -6,6 +6,7 @@ import * as Effect from "effect/Effect";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, seed, set, textFlag } from "./flags.ts";
+import { checkOutputFile, writeOutputFile } from "./output-file.ts";
 import { printResult, printToStderr } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
@@ -20,18 +21,20 @@ const batch = Flag.Int("batch").pipe(
   Flag.withDefault(1),
 );
 
+const PAGE = { writer: "break-even", signature: /<title>Break-even message energy/ };
+
 export const breakEven = Command.make(
   "break-even",
   { file, set, backend, seed, batch, out, json, ...codeFlags },
   Effect.fnUntraced(function* (options) {
     if (options.batch < 1) return yield* wrongInput("--batch must be at least 1.");
     const { file, seed, out: path } = options;
-    // Otherwise a typo could overwrite a scenario.
     if (path !== undefined && !/\.html?$/i.test(path))
       return yield* wrongInput(
         `--out ${path} is not an HTML file.`,
         "Use a name ending in .html, such as break-even.html.",
       );
+    if (path !== undefined) yield* checkOutputFile(path, PAGE);
     yield* approveCode(options, [file]);
     const request = { file, set: yield* changesOf(options), seed };
     const result = yield* inThread("findBreakEven", { request, batch: options.batch });
@@ -40,11 +43,10 @@ export const breakEven = Command.make(
       if (!options.json) yield* printToStderr("Other processors and the chart: --out break-even.html, or --json.");
       return;
     }
-    yield* attempt(async (signal) => {
-      const { breakEvenPage } = await import("../features/break-even/break-even-page.ts");
-      const { writeAtomically } = await import("../platform/node/atomic-file.ts");
-      await writeAtomically(path, [await breakEvenPage(result.data)], signal);
-    });
+    const page = yield* attempt(async () =>
+      (await import("../features/break-even/break-even-page.ts")).breakEvenPage(result.data),
+    );
+    yield* writeOutputFile(path, [page], PAGE);
     yield* printToStderr(`The page is ${path}.`);
   }),
 ).pipe(

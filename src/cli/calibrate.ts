@@ -30,7 +30,7 @@ export const calibrate = Command.make(
     const files = out === undefined ? undefined : yield* attemptSync(() => outputFiles(out));
     const linksFile = files && basename(files.table);
     const calibration = yield* attemptRead(() => feature.calibrate(file, { places, set, linksFile }));
-    const written = files && (yield* attempt((signal) => writeCalibration(calibration, files, signal)));
+    const written = files && (yield* attempt(() => writeCalibration(calibration, files)));
     // `channel.links` has the same data.
     const { linkTable: _, ...data } = calibration;
     yield* printResult(json, { data, answer: calibrationAnswer(calibration) });

@@ -26,8 +26,9 @@ interface PaperFigure {
 /** Writes a figure into a result folder. Its path goes to stdout, for scripts; caption, notes and warnings go to stderr. */
 export const printFigure = Effect.fnUntraced(function* (folder: string, figure: PaperFigure, format: FigureFormat) {
   const { picture, source, hasOtherWarnings } = figure;
+  const { isSweep, writeFigure } = yield* Effect.promise(() => import("../features/plot/index.ts"));
   const { path, warnings } = yield* attempt(
-    async () => (await import("../features/plot/index.ts")).writeFigure(folder, picture, format),
+    () => writeFigure(folder, picture, format, isSweep(folder) ? "sweep" : "run"),
     toPlotFailure,
   );
   const { sentences, notes } = writeCaption(picture, source);

@@ -11,7 +11,7 @@ import { requireExpectationsMet } from "./expectation-status.ts";
 import { attempt, wrongResult } from "./failure.ts";
 import { argument, json } from "./flags.ts";
 import { printConclusion, printStudyJson, writeReportPage } from "./study-output.ts";
-import { jsonText, print, printToStderr } from "./terminal.ts";
+import { jsonText, print, printNote, printToStderr } from "./terminal.ts";
 
 const out = argument("out", "Output folder; existing results of the same sweep are kept");
 const folders = Argument.String("folder").pipe(
@@ -39,7 +39,7 @@ export const merge = Command.make(
     const merged = yield* attempt(async (signal) =>
       (await import("../features/sweep/index.ts")).merge(out, folders, {
         signal,
-        onNote: (note) => Effect.runFork(printToStderr(note)),
+        onNote: printNote,
       }),
     );
     const { study, report } = merged;

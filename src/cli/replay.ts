@@ -9,7 +9,7 @@ import { captureFlags, parseCaptureFlags } from "./capture-flags.ts";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { attemptSync, wrongInput } from "./failure.ts";
 import { argument, json, parseTimeFlag, switchFlag, textFlag } from "./flags.ts";
-import { printResult } from "./terminal.ts";
+import { printNote, printResult } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
 const run = argument("run", "A scenario file, a result folder or a checkpoint.json");
@@ -30,14 +30,14 @@ export const replay = Command.make(
       return yield* wrongInput("--pcap-from must be before --until.");
     yield* approveCode(flags, [path]);
     if (!selection) return yield* printResult(json, yield* inThread("replayRun", job));
-    const folders = yield* Effect.promise(() => import("../platform/node/result-folder.ts"));
+    const folders = yield* Effect.promise(() => import("../platform/node/output/staged-folder.ts"));
     const folder = join(out || path, CAPTURE_FOLDER);
     yield* Effect.acquireUseRelease(
-      attemptSync(() => folders.reserveCaptureFolder(folder)),
+      attemptSync(() => folders.reserveCaptures(out || path)),
       Effect.fnUntraced(function* (staging) {
         const capture = { ...selection, folder, staging: staging.temporary };
         const result = yield* inThread("replayRun", { ...job, capture });
-        if (result.failure === undefined) yield* attemptSync(() => folders.publishFolder(staging, {}));
+        if (result.failure === undefined) yield* attemptSync(() => folders.publishCaptures(staging, printNote));
         yield* printResult(json, result);
       }),
       (staging) => Effect.sync(() => folders.discardStaging(staging)),

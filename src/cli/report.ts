@@ -6,7 +6,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { REPORT_FILE } from "../run/store/result-folder.ts";
 import type { Study } from "../study/study.ts";
-import { attempt, wrongInput } from "./failure.ts";
+import { attempt, attemptSync, wrongInput } from "./failure.ts";
 import { printChart } from "./figure-output.ts";
 import { argument, json, switchFlag, textFlag, withLog } from "./flags.ts";
 import { isFigure, outputFlags, parseOutputFlags, printOutput } from "./metric-output.ts";
@@ -17,7 +17,7 @@ import {
   printSummaryAside,
   writeReportPage,
 } from "./study-output.ts";
-import { jsonText, print, printToStderr } from "./terminal.ts";
+import { jsonText, print, printNote, printToStderr } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
 const folder = argument("folder", "A result folder, as `run --out` or `sweep` writes it");
@@ -67,6 +67,7 @@ export const report = Command.make(
       // Keep an interim page rather than replacing it with an empty one.
       const hasResults = study.arms.some(({ worlds }) => worlds.some((run) => run !== undefined));
       if (hasResults || !existsSync(join(folder, REPORT_FILE))) {
+        yield* attempt(async () => (await import("../features/sweep/study-folder.ts")).checkStudyPage(folder));
         const analysis = yield* analyseStudy(folder, study);
         const logs = withLog ? yield* locateLogs(folder, study) : undefined;
         yield* writeReportPage(folder, analysis, { ...logs, withLog, withPng: png }).pipe(
@@ -80,8 +81,10 @@ export const report = Command.make(
         );
       return yield* showPage(folder, open, json);
     }
+    const { checkRunPage, writeRunPage } = yield* Effect.promise(() => import("../features/run/write-page.ts"));
+    yield* attemptSync(() => checkRunPage(folder));
     const files = yield* inThread("runPageJob", { folder, withPng: png, withLog });
-    yield* attempt(async () => (await import("../platform/node/result-folder.ts")).replacePage(folder, files));
+    yield* attemptSync(() => writeRunPage(folder, files, printNote));
     if (!json) {
       const { openResults } = yield* Effect.promise(() => import("../run/store/open-results.ts"));
       const { runAnswer } = yield* Effect.promise(() => import("../features/answer/index.ts"));

@@ -1,11 +1,12 @@
 /** `resonance results`: exports every result of a sweep as CSV, JSON or Parquet, or lists its runs on a terminal. */
-import { extname, resolve } from "node:path";
+import { extname } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { ExportFormat } from "../features/sweep/export/formats.ts";
 import { attempt, wrongInput, wrongResult } from "./failure.ts";
 import { argument, optional, switchFlag, textFlag } from "./flags.ts";
+import { checkOutputFile, writeOutputFile } from "./output-file.ts";
 import { jsonText, print, printAll, printResult, printToStderr } from "./terminal.ts";
 
 const folder = argument("folder", "A folder written by `resonance sweep`");
@@ -19,6 +20,12 @@ const format = optional(
 const out = textFlag("out", "file", "Write to this file instead of stdout");
 const distinct = switchFlag("distinct", "One row per simulation; settings that do not apply to it are left empty");
 const json = switchFlag("json", "The same as --format json");
+
+/** The signature has the first columns as CSV and as JSON, and the footer of Parquet. */
+const EXPORT = {
+  writer: "results",
+  signature: /^cell,(.*,)?seed,protocol,kind,digest,|^\[\r?\n\{"cell":.*"digest":|^PAR1[\s\S]*resonance-sim version/,
+};
 
 export const results = Command.make(
   "results",
@@ -35,6 +42,7 @@ export const results = Command.make(
     const form = json ? "json" : (format ?? extension ?? "csv");
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
       return yield* wrongInput("Parquet is a binary format: add --out results.parquet.");
+    if (file !== undefined) yield* checkOutputFile(file, EXPORT);
     const isTable = process.stdout.isTTY && !json && format === undefined && file === undefined;
     const { openResults } = yield* Effect.promise(() => import("../features/stored-sweep/stored-study.ts"));
     yield* Effect.acquireUseRelease(
@@ -49,12 +57,7 @@ export const results = Command.make(
           const answer = yield* attempt(() => runsAnswer(folder, list, store.columnNames()));
           yield* printResult(false, { data: undefined, answer });
         } else if (file === undefined) yield* printAll(chunks);
-        else if (resolve(file) === resolve(store.path))
-          return yield* wrongInput(`--out ${file} is the sweep's results file: choose another name.`);
-        else
-          yield* attempt(async (signal) =>
-            (await import("../platform/node/atomic-file.ts")).writeAtomically(file, chunks, signal),
-          );
+        else yield* writeOutputFile(file, chunks, EXPORT);
         if (json && file !== undefined) yield* print(jsonText({ file }));
         yield* printToStderr(...list.leftOut);
         if (list.repeats > 0 && !isTable) yield* printToStderr(repeatsNote(list.repeats));

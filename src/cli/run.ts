@@ -10,7 +10,7 @@ import { reportInvariants } from "../features/run/invariant-text.ts";
 import type { RunCommand, RunOutcome } from "../features/run/run-job.ts";
 import type { Request } from "../platform/node/command.ts";
 import { withSlashes } from "../platform/node/display-path.ts";
-import type { StagingFolder } from "../platform/node/result-folder.ts";
+import type { StagingFolder } from "../platform/node/output/staged-folder.ts";
 import type { RunResult } from "../run/result/result.ts";
 import { CAPTURE_FOLDER, REPORT_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
@@ -37,7 +37,7 @@ import {
 } from "./flags.ts";
 import { canReplaceLines } from "./live-status.ts";
 import { disclosureLines } from "./log-disclosure.ts";
-import { print, printNotes, printToStderr, terminalStyle } from "./terminal.ts";
+import { print, printNote, printNotes, printToStderr, terminalStyle } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
 /** Default trace limit: about 100 MB in memory and 5 MB on disk. */
@@ -228,7 +228,7 @@ const runIntoFolder = Effect.fnUntraced(function* (
   trialHint: (result: RunResult) => string,
 ) {
   const { discardStaging, publishFolder, reserveFolder } = yield* Effect.promise(
-    () => import("../platform/node/result-folder.ts"),
+    () => import("../platform/node/output/staged-folder.ts"),
   );
   return yield* Effect.acquireUseRelease(
     attemptSync(() => reserveFolder(folder)),
@@ -238,7 +238,9 @@ const runIntoFolder = Effect.fnUntraced(function* (
       const outcome = yield* simulate(staging);
       const { files, result, logCopies } = outcome;
       const publish =
-        files instanceof Error ? Effect.fail(toFailure(files)) : attemptSync(() => publishFolder(staging, files!));
+        files instanceof Error
+          ? Effect.fail(toFailure(files))
+          : attemptSync(() => publishFolder(staging, files!, printNote));
       // Print the results even if the disk is full: the run may have taken an hour.
       yield* Effect.tapError(publish, () => show(result));
       const where = `Report: ${join(folder, REPORT_FILE)}    Details: ${shellCommand("npx resonance report", withSlashes(folder))} --full${trialHint(result)}`;

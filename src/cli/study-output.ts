@@ -7,7 +7,7 @@ import type { StudyReport } from "../features/sweep/study-report.ts";
 import type { StudyPageOptions } from "../features/sweep/write-page.ts";
 import type { Study } from "../study/study.ts";
 import { attempt, EXIT, Failure, toFailure } from "./failure.ts";
-import { jsonText, print, printToStderr, terminalStyle } from "./terminal.ts";
+import { jsonText, print, printNote, printToStderr, terminalStyle } from "./terminal.ts";
 
 /** Analyses a study's results. */
 export function analyseStudy(folder: string, study: Study): Effect.Effect<StudyReport, Failure> {
@@ -20,10 +20,12 @@ export function writeReportPage(
   report: StudyReport,
   options?: StudyPageOptions,
 ): Effect.Effect<void, Failure> {
-  const onNote = (note: string) => Effect.runFork(printToStderr(note));
   return Effect.tryPromise({
     try: async () =>
-      (await import("../features/sweep/write-page.ts")).writeStudyPage(folder, report, { ...options, onNote }),
+      (await import("../features/sweep/write-page.ts")).writeStudyPage(folder, report, {
+        ...options,
+        onNote: printNote,
+      }),
     catch: (error) =>
       error instanceof Error && error.name === "FolderError"
         ? new Failure({ sentences: [error.message], exitCode: EXIT.notWritten })

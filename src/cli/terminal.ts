@@ -80,6 +80,11 @@ function printIfOpen(text: string | Uint8Array): Effect.Effect<boolean, Failure>
   });
 }
 
+/** {@link printToStderr} for the `onNote` callbacks of features. */
+export function printNote(...sentences: readonly string[]): void {
+  Effect.runFork(printToStderr(...sentences));
+}
+
 /** Writes lines to stderr, ignoring errors. */
 export function printToStderr(...sentences: readonly string[]): Effect.Effect<void> {
   return Effect.ignore(write(process.stderr, sentences.map((sentence) => `${sentence}\n`).join("")));

@@ -6,7 +6,7 @@ import * as Effect from "effect/Effect";
 import { approveCode, codeFlags } from "./code-gate.ts";
 import { attempt, wrongInput } from "./failure.ts";
 import { file, intFlag, json, set, textFlag } from "./flags.ts";
-import { printResult } from "./terminal.ts";
+import { printNote, printResult } from "./terminal.ts";
 import { inThread } from "./worker-client.ts";
 
 const backend = Flag.Literals("backend", ["wasm", "js", "native"]).pipe(
@@ -42,7 +42,9 @@ export const train = Command.make(
     }
     const { files, ...result } = yield* inThread("trainModels", { request, backend, workers });
     // Not in the worker, which Ctrl-C ends at any point.
-    const write = attempt(async () => (await import("../features/train/model-files.ts")).writeModelFiles(files));
+    const write = attempt(async () =>
+      (await import("../features/train/model-files.ts")).writeModelFiles(files, printNote),
+    );
     yield* Effect.uninterruptible(write);
     yield* printResult(options.json, result);
   }),

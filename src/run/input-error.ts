@@ -26,7 +26,6 @@ const INPUT_ERROR_NAMES = [
   "SweepStoreError",
   "StoreError",
   "FolderError",
-  "FileError",
   "OptionError",
   "NothingKnownError",
   "ClusterError",

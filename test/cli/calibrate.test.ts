@@ -30,7 +30,12 @@ it.each([
   const positionFlags = hasPositions ? ["--places", places] : [];
   const { code, stdout } = await called("calibrate", table, ...positionFlags, "--out", out, "--json");
   expect(code).toBe(0);
-  expect(readdirSync(join(temporary.folder, name))).toEqual(["channel-links.csv", "channel.svg", "channel.yaml"]);
+  expect(readdirSync(join(temporary.folder, name))).toEqual([
+    ".resonance.json",
+    "channel-links.csv",
+    "channel.svg",
+    "channel.yaml",
+  ]);
   const { channel, fragment, checks } = JSON.parse(stdout);
   // 6 × 5 directed links. A path loss model is fitted only if there are positions.
   expect(channel.links).toHaveLength(30);

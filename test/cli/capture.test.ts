@@ -30,7 +30,8 @@ const temporary = temporaryFolder();
 const at = (...path: string[]) => join(temporary.folder, ...path);
 const call = (...words: string[]) => calledIn(temporary.folder, ...words);
 // Captures are written to a hidden draft folder first; none may be left behind.
-const drafts = (folder = "") => readdirSync(at(folder)).filter((name) => name.startsWith("."));
+const drafts = (folder = "") =>
+  readdirSync(at(folder)).filter((name) => name.startsWith(".") && name !== ".resonance.json");
 const captured = (folder: string) => FILES.map((name) => readFileSync(at(folder, "capture", name)));
 const copyOfRun = (name: string) => cpSync(at("run"), at(name), { recursive: true });
 /** The file and options of each printed command. */

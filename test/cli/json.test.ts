@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { sweepHere } from "../support/threads-here.ts";
-import { called, calledIn } from "./call.ts";
-import { listedCommands } from "./help.ts";
+import { calledIn } from "./call.ts";
+import { helpTexts } from "./help.ts";
 import { LINES, RUN_ELSEWHERE, writeInputs } from "./json-examples.ts";
 import { temporaryFolder } from "./temporary.ts";
 
@@ -14,15 +14,6 @@ afterAll(() => temporary.remove());
 const call = (line: string) => calledIn(temporary.folder, ...line.split(" "));
 
 beforeAll(() => writeInputs(temporary));
-
-/** The help text of every leaf command, with the command's name. */
-async function helpTexts(...words: readonly string[]): Promise<readonly (readonly [string, string])[]> {
-  const { stdout } = await called(...words, "--help");
-  const subcommands = listedCommands(stdout);
-  const found: (readonly [string, string])[] = subcommands.length === 0 ? [[words.join(" "), stdout]] : [];
-  for (const name of subcommands) found.push(...(await helpTexts(...words, name)));
-  return found;
-}
 
 it("every command has --json, and is run below", async () => {
   const helps = await helpTexts();

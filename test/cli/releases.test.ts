@@ -1,4 +1,5 @@
 /** The commands that take a folder accept those of every release, and quote their stored values. */
+
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
@@ -6,9 +7,11 @@ import { parse } from "csv-parse/sync";
 import { describe, expect, it } from "vitest";
 import { loadStudy } from "../../src/features/plot/index.ts";
 import { EXAMPLE_FILE } from "../../src/features/sweep/example-file.ts";
+import { checkStudyFolder } from "../../src/features/sweep/study-folder.ts";
 import { buildStudyReport } from "../../src/features/sweep/study-report.ts";
 import { RUNS, readJson, SWEEPS } from "../releases/fixtures.ts";
 import { called } from "./call.ts";
+import { SCENARIO } from "./temporary.ts";
 
 async function outputOf(...words: string[]) {
   const { code, stdout, stderr } = await called(...words);
@@ -35,6 +38,15 @@ describe.each(RUNS)("$name of $version", ({ version, charts, unpack }) => {
     await expectCompleteReport(folder, version, charts);
     const stored = Object.values(readJson(folder, "result.json").protocols).map(({ metrics }) => metrics.bytesOnAir);
     expect((await reportedBytes(folder)).map(({ mean }) => Number(mean))).toEqual(stored);
+  });
+
+  it("is replaced by a new run, which keeps the page that the release did not record", async () => {
+    const folder = unpack();
+    writeFileSync(join(folder, "report.html"), "perhaps edited");
+    writeFileSync(`${folder}.yaml`, SCENARIO.replace("10 min", "1 min"));
+    await outputOf("run", `${folder}.yaml`, "--out", folder);
+    expect(readJson(folder, "manifest.json").seed).toBe("three");
+    expect(readFileSync(join(folder, "earlier-files/report.html"), "utf8")).toBe("perhaps edited");
   });
 
   it("is simulated again by `explain` and `diff`, which compare it with its stored digests", async () => {
@@ -68,6 +80,10 @@ describe.each(SWEEPS)("$name of $version", ({ name, version, charts, unpack }) =
       Object.groupBy(stored, (row) => `${row[isFind ? "traffic.every" : "cell"]} ${row.protocol}`),
     ).map((seeds) => seeds.reduce((sum, { bytesOnAir }) => sum + Number(bytesOnAir), 0) / seeds.length);
     expect(new Set((await reportedBytes(folder)).map(({ mean }) => Number(mean)))).toEqual(new Set(means));
+  });
+
+  it("accepts a further sweep", () => {
+    expect(() => checkStudyFolder(unpack())).not.toThrow();
   });
 
   it("has a cell that `explain` simulates again and compares with its stored digest", async () => {

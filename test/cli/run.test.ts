@@ -93,7 +93,7 @@ protocols: { mqtt: , resonance: { threshold: 0.35, alignment: { encoders: 3, wit
     expect(first.stderr).toContain(join(out, "report.html"));
     expect(result(first.stdout)).toMatchObject({ scenario: "Four", seed: "four", nodes: 3 });
     const names = ["charts", "manifest.json", "report.html", "resolved.yaml", "result.json", "scenario.yaml", "tables"];
-    expect(readdirSync(out).sort()).toEqual(names);
+    expect(readdirSync(out).sort()).toEqual([".resonance.json", ...names]);
     expect(readFileSync(join(out, "result.json"), "utf8")).toBe(asResultJson(first.stdout));
     const { method, groups } = JSON.parse(first.stdout).comparison;
     // One seed gives no confidence intervals, so their `method` is "none".

@@ -1,7 +1,8 @@
 /** Sweeps into folders that hold other files or cannot be written to. */
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import fs, { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { sweepHere } from "../support/threads-here.ts";
 import { calledIn } from "./call.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
@@ -19,7 +20,7 @@ describe("a sweep", () => {
   it("refuses to overwrite a scenario or report that it did not write, before it simulates", async () => {
     const folder = join(temporary.folder, "own");
     mkdirSync(folder);
-    for (const name of ["scenario.yaml", "report.html"]) {
+    for (const name of ["scenario.yaml", "report.html", "data"]) {
       writeFileSync(join(folder, name), "precious");
       const { code, stdout, stderr } = await called("sweep", "./three.yaml", "--out", "./own");
       expect({ code, stdout, stderr }).toEqual({ code: 2, stdout: "", stderr: expect.stringContaining(name) });
@@ -44,15 +45,23 @@ describe("a sweep", () => {
   });
 
   it("prints its results even if the report cannot be written, and names the command that writes it later", async () => {
-    const folder = join(temporary.folder, "full");
-    mkdirSync(folder);
-    writeFileSync(join(folder, "data"), "in the way of the page's data");
+    const { writeFileSync: write } = fs;
+    const fullDisk = vi.spyOn(fs, "writeFileSync").mockImplementation((file, content) => {
+      if (!String(content).startsWith("<!DOCTYPE")) return write(file, content);
+      throw Object.assign(new Error("ENOSPC: no space left on device, write"), { code: "ENOSPC", syscall: "write" });
+    });
+    const restore = () => {
+      fullDisk.mockRestore();
+      syncBuiltinESMExports();
+    };
+    syncBuiltinESMExports();
+    onTestFinished(restore);
     const { code, stdout, stderr } = await called("sweep", "./three.yaml", "--seeds", "2", "--out", "./full");
     expect(stderr).toMatch(/npx resonance report \S*full/);
     expect(code).toBe(1);
     expect(stdout).toContain("Three nodes in a line");
     expect(await called("report", "./full")).toMatchObject({ code: 1, stdout });
-    rmSync(join(folder, "data"));
+    restore();
     expect(await called("report", "./full")).toEqual({
       code: 0,
       stdout: `${join("full", "report.html")}\n`,

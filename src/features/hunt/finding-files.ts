@@ -1,9 +1,10 @@
 /** Writes the scenarios of findings. No file is replaced, so hunts and shards can share a folder. */
-import { accessSync, constants, existsSync, readFileSync } from "node:fs";
+import { accessSync, constants } from "node:fs";
 import { join } from "node:path";
 import { shellCommand } from "../../../models/base/shell-command.ts";
-import { makeFolder, replaceFile } from "../../platform/node/fs-helpers.ts";
-import { FolderError } from "../../platform/node/result-folder.ts";
+import { makeFolder } from "../../platform/node/fs-helpers.ts";
+import { addFile } from "../../platform/node/output/single-file.ts";
+import { FolderError } from "../../platform/node/output/write-errors.ts";
 import { systemReason } from "../../platform/node/system-reason.ts";
 import type { HuntFinding } from "./findings.ts";
 
@@ -21,8 +22,6 @@ export function prepareFolder(folder: string): void {
 export function saveFinding(folder: string, finding: HuntFinding): Pick<HuntFinding, "file" | "command"> {
   const { protocol, kind, run, text } = finding;
   const stem = join(folder, `${protocol.replace(/[^\w-]+/g, "-").slice(0, 64)}-${kind}-${run}`);
-  let file = `${stem}.yaml`;
-  for (let i = 2; existsSync(file) && readFileSync(file, "utf8") !== text; i++) file = `${stem}-${i}.yaml`;
-  replaceFile(file, text);
+  const file = addFile(`${stem}.yaml`, text);
   return { file, command: shellCommand("npx resonance run", file, "--check") };
 }

@@ -1,8 +1,6 @@
 /** Writes a picture into a result folder, as a figure for a paper. */
-import { join } from "node:path";
 import { type Picture, withoutTitle } from "../../../reports/figure/picture.ts";
-import { makeFolder } from "../../platform/node/fs-helpers.ts";
-import { writeManaged } from "../../platform/node/managed-files.ts";
+import { checkFiles, writeManaged } from "../../platform/node/output/managed-files.ts";
 import { EXAMPLE_PREFIX } from "../../views/study/pictures.ts";
 import { PlotError } from "./layout.ts";
 
@@ -32,13 +30,15 @@ export function pickPicture(pictures: readonly Picture[], name: string): Picture
 
 /**
  * Writes a picture without its title or note.
+ * @param writer the command that wrote the folder
  * @returns its path relative to the folder, and warnings
- * @throws {PlotError | SweepStoreError} the latter if it would overwrite a file that the user wrote or changed
+ * @throws {PlotError | FolderError} the latter if it would overwrite a file that the user wrote or changed
  */
 export async function writeFigure(
   folder: string,
   picture: Picture,
   format: FigureFormat,
+  writer: "run" | "sweep",
 ): Promise<{ readonly path: string; readonly warnings: readonly string[] }> {
   const path = `${FIGURES_FOLDER}/${picture.name}.${EXTENSIONS[format]}`;
   const warnings: string[] = [];
@@ -53,8 +53,8 @@ export async function writeFigure(
     if (format === "pdf") return await (await import("../../../reports/render/pdf.ts")).renderPdf(svg);
     return (await import("../../../reports/render/png.ts")).renderPng(svg, PNG_SCALE);
   };
-  const files = { [path]: await content() };
-  makeFolder(join(folder, FIGURES_FOLDER));
-  writeManaged(folder, files);
+  const options = { writer, remedy: "export another figure" };
+  checkFiles(folder, [path], options);
+  writeManaged(folder, { [path]: await content() }, options);
   return { path, warnings };
 }

@@ -1,7 +1,7 @@
 /** Stores a recommendation next to its results, so that their page can be rendered again. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { writeManaged } from "../../platform/node/managed-files.ts";
+import { writeManaged } from "../../platform/node/output/managed-files.ts";
 import type { Study } from "../../study/study.ts";
 import { type StudyAdvice, selectAdvisedArms } from "../../views/study/advice.ts";
 

@@ -1,7 +1,7 @@
 /** Stores the summary of a fault study, so that the results page can be redrawn. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { writeManaged } from "../../platform/node/managed-files.ts";
+import { writeManaged } from "../../platform/node/output/managed-files.ts";
 import type { FaultImpactReport } from "../../run/result/fault-impact.ts";
 import type { StudyView } from "../../views/study/view.ts";
 

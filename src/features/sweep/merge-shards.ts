@@ -1,7 +1,9 @@
 /** Merges the folders of a sweep's shards into one, as if the sweep had run there. */
+
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { claimFiles, toWriteError, writeManaged } from "../../platform/node/managed-files.ts";
+import { writeManaged } from "../../platform/node/output/managed-files.ts";
+import { toWriteError } from "../../platform/node/output/write-errors.ts";
 import { loadStudyHeader, saveStudyHeader } from "../../platform/node/study-header.ts";
 import { adoptInputs } from "../../platform/node/sweep-copies.ts";
 import { copyFileHashes, differingFiles, loadInputVersions } from "../../platform/node/sweep-inputs.ts";
@@ -11,10 +13,10 @@ import { findResultGaps, type ResultGaps, SHARD_COUNT_KEY } from "../../study/st
 import { copyPlan, type DigestConflict, mergeResults } from "../../study/store/merge-stores.ts";
 import { type PlanIdentity, readPlanIdentity, STUDY_KEY } from "../../study/store/plan-identity.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
-import { SCENARIO_FILE, SEARCH_FOLDER, STUDY_FILES } from "../../study/store/study-files.ts";
-import { type PlanProgress, SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import { SCENARIO_FILE, SEARCH_FOLDER } from "../../study/store/study-files.ts";
+import { type PlanProgress, type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { openResults } from "../stored-sweep/index.ts";
-import { removeOutdated } from "./outdated-files.ts";
+import { checkStudyFolder, openStudyStore, removeOutdated } from "./study-folder.ts";
 
 export interface MergeResult {
   /** Results that differ despite identical inputs, with the folder where each was found. */
@@ -47,8 +49,8 @@ export async function mergeShards(
     if (first === undefined) throw new SweepStoreError("There is nothing to merge: name the folders of the shards.");
     for (const { store } of shards) checkPlan(store);
     for (const other of others) requireSameStudy(first, other);
-    claimFiles(out, STUDY_FILES);
-    const target = await SweepStore.open(join(out, RESULTS_FILE));
+    checkStudyFolder(out);
+    const target = await openStudyStore(out);
     try {
       const { done } = target.counts(first.planned.code, loadStudyHeader(target)?.seeds ?? []);
       const merged = mergeInto(out, target, shards);

@@ -55,7 +55,7 @@ function loadSimulated({ request: { file, text, set, only }, command }: ModelNee
 
 /**
  * Trains and writes the missing models. A file that exists stays as it is, even if it has appeared during the training.
- * @throws {ScenarioError | InputError | FileError} or the signal's reason
+ * @throws {ScenarioError | InputError | FolderError} or the signal's reason
  */
 export async function trainMissingModels(need: ModelNeed, onStage: OnStage): Promise<void> {
   const only = findMissingModels(need);

@@ -1,12 +1,6 @@
-/** Writes model files, never over a file of another kind. */
-import { accessSync, closeSync, constants, existsSync, openSync, readSync } from "node:fs";
-import { dirname } from "node:path";
-import { modelKindOf } from "../../../models/encoder/model-format.ts";
-import { writeAtomically } from "../../platform/node/atomic-file.ts";
-import { displayPath } from "../../platform/node/display-path.ts";
-import { resolveLinks } from "../../platform/node/fs-helpers.ts";
-import { systemReason } from "../../platform/node/system-reason.ts";
-import { InputError } from "../../run/input-error.ts";
+/** Writes model files. */
+import { MODEL_FORMATS } from "../../../models/encoder/model-format.ts";
+import { checkFile, type FileOptions, writeFile } from "../../platform/node/output/single-file.ts";
 
 /** A model file's absolute path and content. */
 export interface ModelText {
@@ -14,43 +8,26 @@ export interface ModelText {
   readonly text: string;
 }
 
-const HEAD_BYTES = 256;
+const MODEL: FileOptions = {
+  writer: "train",
+  signature: new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"(${Object.values(MODEL_FORMATS).join("|")})"`),
+  remedy: "set model to another path",
+};
 
 /**
- * Checks that a model can be written to a path, and would replace nothing but a model.
- * @throws InputError
+ * Checks before the training that a model could be written to a path.
+ * @throws {FolderError}
  */
 export function checkModelPath(path: string): void {
-  const head = Buffer.alloc(HEAD_BYTES);
-  try {
-    let folder = dirname(resolveLinks(path));
-    while (!existsSync(folder)) folder = dirname(folder);
-    accessSync(folder, constants.W_OK);
-    if (!existsSync(path)) return;
-    const handle = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
-    try {
-      readSync(handle, head);
-    } finally {
-      closeSync(handle);
-    }
-  } catch (error) {
-    throw new InputError(
-      `${displayPath(path)} cannot be written: ${systemReason(error)}.`,
-      "Set model to another path.",
-    );
-  }
-  if (modelKindOf(new TextDecoder().decode(head)) === undefined)
-    throw new InputError(
-      `${displayPath(path)} is not a model, and would be overwritten.`,
-      "Set model to another path, or delete the file.",
-    );
+  checkFile(path, MODEL);
 }
 
 /**
- * Writes each file atomically.
- * @throws {InputError | FileError}
+ * Writes each file atomically. One that fails does not stop the others, whose training would be lost.
+ * @throws {FolderError}
  */
-export async function writeModelFiles(files: readonly ModelText[]): Promise<void> {
-  for (const { path } of files) checkModelPath(path);
-  for (const { path, text } of files) await writeAtomically(resolveLinks(path), [text]);
+export async function writeModelFiles(files: readonly ModelText[], onNote?: FileOptions["onNote"]): Promise<void> {
+  const writes = await Promise.allSettled(files.map(({ path, text }) => writeFile(path, [text], { ...MODEL, onNote })));
+  const errors: Error[] = writes.flatMap((write) => (write.status === "rejected" ? write.reason : []));
+  if (errors.length > 0) throw Object.assign(errors[0], { message: errors.map(({ message }) => message).join("\n") });
 }

@@ -1,5 +1,5 @@
 /** Writes the windows or texts for which the encoder `table` needs vectors. */
-import { existsSync } from "node:fs";
+
 import { dirname, resolve } from "node:path";
 import {
   type Diagnostic,
@@ -14,9 +14,9 @@ import { windowStarts } from "../../../models/encoder/table/window-vectors.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { createAnswer } from "../../../reports/answer/answer.ts";
 import { FORMULA, quoteCsvCell } from "../../../reports/csv.ts";
-import { writeAtomically } from "../../platform/node/atomic-file.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
+import { checkFile, writeFile } from "../../platform/node/output/single-file.ts";
 import { openLoaded, type ReadFile, readInputFile, readScenario } from "../../platform/node/scenario-file.ts";
 import { InputError } from "../../run/input-error.ts";
 import { buildSensor } from "../../run/site/sensor.ts";
@@ -24,12 +24,14 @@ import { collectFiles } from "../../scenario/file-references.ts";
 import { parseScenario } from "../../scenario/load.ts";
 import type { CommandResult } from "../command-result.ts";
 
+const INPUTS = { writer: "train --inputs" };
+
 /**
  * Writes a CSV file with one row for each window or distinct text of the scenario's sensor.
- * @throws {ScenarioError | InputError | FileError}
+ * @throws {ScenarioError | InputError | FolderError}
  */
 export async function writeModelInputs(request: Request, file: string, abort?: AbortSignal): Promise<CommandResult> {
-  if (existsSync(file)) throw new InputError(`${file} exists already.`, "Delete it, or give --inputs another path.");
+  checkFile(file, INPUTS);
   if (!/\.csv$/i.test(file)) throw new InputError(`--inputs writes CSV, not ${file}.`, "End the name with .csv.");
   const { signal, signalLabels, texts, diagnostics: ofSensor } = openSensor(request);
   if (signal === undefined && texts === undefined)
@@ -41,7 +43,7 @@ export async function writeModelInputs(request: Request, file: string, abort?: A
     return quoteCsvCell(text, true);
   };
   const lines = signal ? windowLines(signal, signalLabels!, quote) : [`text\n${texts!.texts.map(quote).join("\n")}\n`];
-  await writeAtomically(file, lines, abort);
+  await writeFile(file, lines, { ...INPUTS, signal: abort });
   const diagnostics = [...ofSensor, ...formulaWarnings(file, [...formulas])];
   const rows = signal?.count ?? texts!.texts.length;
   const noun = signal ? `windows of ${count(signal.length)} samples of ${signal.channels.join(", ")}` : "texts";

@@ -1,6 +1,7 @@
 /** File system helpers: creating folders, resolving links and replacing files. */
 import { lstatSync, mkdirSync, readlinkSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { threadId } from "node:worker_threads";
 
 /**
  * Creates a folder and its parents. Node's recursive mkdir loops forever where an existing parent is reported as missing, as in `/proc`.
@@ -50,9 +51,9 @@ export function renamePath(from: string, to: string): void {
   renameSync(from, to);
 }
 
-/** Writes a file atomically, and creates its folder. */
+/** Writes a file of the program's own, such as a cache entry, atomically. Results go through `output/` instead. */
 export function replaceFile(file: string, content: string | Uint8Array): void {
-  const tempFile = `${file}.${process.pid}.part`;
+  const tempFile = `${file}.${process.pid}-${threadId}.part`;
   try {
     makeFolder(dirname(file));
     writeFileSync(tempFile, content);

@@ -3,10 +3,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuestionError } from "../../run/input-error.ts";
-import { FolderError } from "./result-folder.ts";
+import { FolderError } from "./output/write-errors.ts";
 
 /** Maps internal error names to public error classes. */
 const PUBLIC_ERRORS: { readonly [name: string]: new (message: string, options: ErrorOptions) => Error } = {
+  FolderError,
   SweepStoreError: FolderError,
   OptionError: QuestionError,
   NothingKnownError: QuestionError,

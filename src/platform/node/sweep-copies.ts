@@ -1,5 +1,5 @@
 /** The copies of a sweep's input files in its folder, from which its runs are repeated once the originals have changed or gone. */
-import { cpSync, existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { shortList } from "../../../models/data/table/name-text.ts";
 import { restoreContent } from "../../run/store/line-ends.ts";
@@ -7,8 +7,8 @@ import { type FolderFiles, INPUTS_FOLDER, isInputCopy } from "../../run/store/re
 import { sha256Hex } from "../../run/store/sha256.ts";
 import type { SweepStore } from "../../study/store/sweep-store.ts";
 import { copyInputs, NOT_COPIED } from "./input-copies.ts";
-import { isForeign, readLedger } from "./ledger.ts";
-import { removeManaged, writeManaged } from "./managed-files.ts";
+import { judgeFile } from "./output/ledger.ts";
+import { copyAside, openLedger, removeManaged, writeManaged } from "./output/managed-files.ts";
 import {
   type CopyList,
   type InputFiles,
@@ -55,9 +55,9 @@ export function adoptInputs(target: SweepFolder, shards: readonly SweepFolder[],
 
 /** A user's file in the way prevents the copies, but not the sweep. */
 function writeCopies({ folder, store }: SweepFolder, list: CopyList, copies: FolderFiles, onNote?: OnNote): void {
-  const ledger = readLedger(folder) ?? {};
+  const ledger = openLedger(folder);
   const missing = Object.entries(copies).filter(([path]) => readCopy(folder, list, path) === undefined);
-  const [obstacle] = missing.find(([path]) => isForeign(folder, path, ledger)) ?? [];
+  const [obstacle] = missing.find(([path]) => judgeFile(folder, path, ledger) === "foreign") ?? [];
   if (obstacle !== undefined) {
     onNote?.(`The input files were not copied, since that would replace your ${join(folder, obstacle)}.`);
     return;
@@ -66,7 +66,8 @@ function writeCopies({ folder, store }: SweepFolder, list: CopyList, copies: Fol
     (path) => isInputCopy(path) && existsSync(join(folder, path)) && readCopy(folder, list, path) === undefined,
   );
   if (replaced.length > 0) {
-    const kept = keepEarlier(folder);
+    // These may be the only copies of a file that has been edited since.
+    const kept = copyAside(join(folder, INPUTS_FOLDER), join(folder, "earlier-inputs"));
     onNote?.(
       `The earlier sweep read other input files (${shortList(
         replaced.map((path) => basename(path)),
@@ -77,16 +78,6 @@ function writeCopies({ folder, store }: SweepFolder, list: CopyList, copies: Fol
   removeManaged(folder, (path) => isInputCopy(path) && !Object.hasOwn(copies, path));
   if (missing.length > 0) writeManaged(folder, Object.fromEntries(missing));
   saveCopyList(store, list);
-}
-
-/** Saves the present copies, which may be the only ones of an edited file. Returns their new folder. */
-function keepEarlier(folder: string): string {
-  for (let number = 1; ; number++) {
-    const kept = join(folder, "earlier-inputs", String(number));
-    if (existsSync(kept)) continue;
-    cpSync(join(folder, INPUTS_FOLDER), kept, { recursive: true });
-    return kept;
-  }
 }
 
 function readCopy(folder: string, { contents }: CopyList, path: string): Buffer | undefined {

@@ -42,6 +42,16 @@ export const OPTIONAL_TABLES: readonly TableName[] = [
   "alignment",
 ];
 
+/** Relative path of a chart. */
+export function chartFile(id: string, kind: "svg" | "png"): string {
+  return `${CHARTS_FOLDER}/${id}.${kind}`;
+}
+
+/** Whether a path is that of the page or of one of its charts. */
+export function isPageFile(path: string): boolean {
+  return path === REPORT_FILE || path.startsWith(`${CHARTS_FOLDER}/`);
+}
+
 /** Relative path of a table. */
 export function tableFile(name: TableName): string {
   return `${TABLES_FOLDER}/${name}.parquet`;

@@ -31,10 +31,6 @@ export function addJsonChecksum(json: string): string {
   return `{"sum":${crc32(json)},${json.slice(1)}`;
 }
 
-export function hasJsonChecksum(text: string): boolean {
-  return CHECKSUM_PREFIX.test(text);
-}
-
 /**
  * Verifies and strips the checksum.
  * @throws {SweepStoreError} on a mismatch

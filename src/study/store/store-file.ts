@@ -3,8 +3,6 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
 import { SWEEP_RESULTS_FILE } from "../../run/store/result-folder.ts";
-import { hasJsonChecksum } from "./checksums.ts";
-import { STUDY_KEY } from "./plan-identity.ts";
 
 /** Loads node:sqlite only for commands that open a database. */
 export function openDatabase(path: string): DatabaseSync {
@@ -124,18 +122,4 @@ export function isStoreFile(path: string): boolean {
   }
   const format = header.readUInt32BE(USER_VERSION_OFFSET);
   return header.toString("latin1", 0, MAGIC.length) === MAGIC && format >= 1 && format <= STORE_FORMAT;
-}
-
-/** Whether the file was last written by an early version without checksums. */
-export function isLegacyStore(path: string): boolean {
-  if (!isStoreFile(path)) return false;
-  const db = openDatabase(path);
-  try {
-    const study = db.prepare("SELECT value FROM about WHERE name = ?").get(STUDY_KEY);
-    return study !== undefined && !hasJsonChecksum(String(study.value));
-  } catch {
-    return false; // corrupt: reported when it is opened
-  } finally {
-    db.close();
-  }
 }

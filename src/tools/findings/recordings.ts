@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { type TrainedFile, train } from "../../features/train/index.ts";
-import { writeAtomically } from "../../platform/node/atomic-file.ts";
+import { replaceFile } from "../../platform/node/fs-helpers.ts";
 import { changesAffecting } from "../../run/result/affected-results.ts";
 import { scopedChangesSince } from "../../run/result/result-changes.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
@@ -55,6 +55,6 @@ export async function prepareInputs(
   mkdirSync(dirname(record), { recursive: true });
   rmSync(record, { force: true });
   const { models } = await train(join(root, file), { set, workers });
-  await writeAtomically(record, [JSON.stringify({ key, models })]);
+  replaceFile(record, JSON.stringify({ key, models }));
   return { set, models };
 }

@@ -245,7 +245,7 @@ describe("resonance results", () => {
     const file = join(place, "new/all.parquet");
     expect(await called("results", place, "--out", file)).toMatchObject({ code: 0, stdout: "" });
     expect(readFileSync(file).equals(parquet)).toBe(true);
-    expect(readdirSync(join(place, "new"))).toEqual(["all.parquet"]);
+    expect(readdirSync(join(place, "new"))).toEqual([".resonance.json", "all.parquet"]);
     const reopened = await openResults(place);
     expect(rowsOf(reopened)).toHaveLength(8);
     reopened.close();

@@ -16,7 +16,8 @@ let temporary: ReturnType<typeof temporaryFolder>;
 let file: string;
 const at = (name) => join(temporary.folder, name);
 const read = (name) => readFileSync(at(name), "utf8");
-const models = () => readdirSync(temporary.folder).filter((name) => name.includes(".json"));
+const models = () =>
+  readdirSync(temporary.folder).filter((name) => name.includes(".json") && name !== ".resonance.json");
 
 beforeEach(() => {
   temporary = temporaryFolder();

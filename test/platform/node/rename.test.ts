@@ -3,8 +3,8 @@ import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it, vi } from "vitest";
-import { writeAtomically } from "../../../src/platform/node/atomic-file.ts";
 import { replaceFile } from "../../../src/platform/node/fs-helpers.ts";
+import { writeFile } from "../../../src/platform/node/output/single-file.ts";
 import { systemReason } from "../../../src/platform/node/system-reason.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 
@@ -15,6 +15,7 @@ afterEach(() => {
   syncBuiltinESMExports();
 });
 
+const { renameSync } = fs;
 const REFUSAL = Object.assign(new Error("refused"), { code: "EPERM", syscall: "rename", dest: "data/settings.csv" });
 
 function refuseRenames(platform: NodeJS.Platform, times: number): void {
@@ -41,10 +42,15 @@ it("fails at once elsewhere", () => {
 });
 
 it("gives up in the end, and names the finished file", async () => {
-  const file = write("c", "old");
-  refuseRenames("win32", 100);
-  const { message } = await writeAtomically(file, ["new"]).catch((error) => error);
-  const kept = join(folder, fs.readdirSync(folder).find((name) => name.endsWith(".part"))!);
+  const file = join(folder, "c");
+  await writeFile(file, ["old"], { writer: "test" });
+  refuseRenames("win32", 0);
+  vi.mocked(fs.renameSync).mockImplementation((from, to) => {
+    if (to === file) throw REFUSAL;
+    renameSync(from, to);
+  });
+  const { message } = await writeFile(file, ["new"], { writer: "test" }).catch((error) => error);
+  const kept = join(folder, "new-files", "c");
   expect(message).toContain(kept);
   expect([file, kept].map((one) => fs.readFileSync(one, "utf8"))).toEqual(["old", "new"]);
 });

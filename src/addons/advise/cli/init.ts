@@ -6,7 +6,7 @@ import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { wrongInput } from "../../../cli/failure.ts";
 import { argument, json, textFlag } from "../../../cli/flags.ts";
 import { attemptRead } from "../../../cli/interruption.ts";
-import { writeNewFile } from "../../../cli/new-file.ts";
+import { checkOutputFile, writeOutputFile } from "../../../cli/output-file.ts";
 import { jsonText, print, printToStderr, programName } from "../../../cli/terminal.ts";
 import { commandWith, logOptions, toLogReadOptions } from "./log-options.ts";
 import { moreFiles, recordingOptions, toRecordingHints } from "./recording-options.ts";
@@ -21,12 +21,14 @@ const alarm = textFlag(
   "rule",
   'Which readings must not be missed: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min"',
 );
-const out = textFlag("out", "file", "Write the scenario to this file, which must not exist yet, instead of stdout");
+const out = textFlag("out", "file", "Write the scenario to this file instead of stdout");
+const DRAFT = { writer: "init" };
 
 export const init = Command.make(
   "init",
   { file, moreFiles, alarm, unit, out, json, ...logOptions, recordingOptions },
   Effect.fnUntraced(function* ({ file, moreFiles, alarm, unit, out, json, recordingOptions, ...logFlags }) {
+    if (out !== undefined) yield* checkOutputFile(out, DRAFT);
     const { draftForLog, draftForRecordings } = yield* Effect.promise(() => import("../draft/index.ts"));
     const { parseAlarmOption } = yield* Effect.promise(() => import("../logs/advice-options.ts"));
     const { readMeshFile } = yield* Effect.promise(() => import("../mesh/mesh-file.ts"));
@@ -47,7 +49,7 @@ export const init = Command.make(
       (flags) => commandWith(programName(), ["init", file], { alarm, unit, out, json, ...flags }),
     );
     const draft = study ?? (yield* readLog).result;
-    if (out !== undefined) yield* writeNewFile(out, draft.scenario);
+    if (out !== undefined) yield* writeOutputFile(out, [draft.scenario], DRAFT);
     if (json) return yield* print(jsonText(draft));
     yield* printToStderr(...draft.notes);
     const { minilmFlags, minilmWarning, distilledFlags } = draft;

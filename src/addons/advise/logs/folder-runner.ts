@@ -2,13 +2,14 @@
  * Runs the stages of a recommendation and stores them in a folder. The question determines the runs; the time limit only determines how
  * many finish.
  */
+
 import { join } from "node:path";
 import { ADVICE_FILE } from "../../../features/sweep/advice-file.ts";
 import { sweep } from "../../../features/sweep/run-sweep.ts";
-import { claimFiles, toWriteError, writeManaged } from "../../../platform/node/managed-files.ts";
+import { checkStudyFolder } from "../../../features/sweep/study-folder.ts";
+import { writeManaged } from "../../../platform/node/output/managed-files.ts";
 import { ThreadPool } from "../../../platform/node/thread-pool.ts";
 import type { SweepProgress } from "../../../study/progress.ts";
-import { STUDY_FILES } from "../../../study/store/study-files.ts";
 import type { Stage, StageRequest, StageResult, StageRunner } from "./stages.ts";
 
 export interface FolderRunnerOptions {
@@ -43,19 +44,15 @@ export class FolderRunner implements StageRunner {
   private readonly controller: AbortController;
   private readonly threads: ThreadPool;
 
-  /** @throws {SweepStoreError} before writing anything, if unrelated files in the folder have the needed names */
+  /** @throws {FolderError} before writing anything, if unrelated files in the folder have the needed names */
   constructor(options: FolderRunnerOptions, parent?: FolderRunner, name?: string) {
     const { folder, timeS, signal } = options;
     this.options = options;
     this.name = name;
     this.controller = parent?.controller ?? new AbortController();
     this.threads = parent?.threads ?? new ThreadPool();
-    try {
-      const scenarioFiles = STAGES.map((stage) => this.stagePaths(stage)[0]);
-      claimFiles(folder, parent === undefined ? [...scenarioFiles, ADVICE_FILE, ...STUDY_FILES] : scenarioFiles);
-    } catch (error) {
-      throw toWriteError(error, folder);
-    }
+    const scenarioFiles = STAGES.map((stage) => this.stagePaths(stage)[0]);
+    if (parent === undefined) checkStudyFolder(folder, [...scenarioFiles, ADVICE_FILE]);
     if (parent !== undefined) return;
     // Node garbage-collects the timer of AbortSignal.any([AbortSignal.timeout(…)]) while it has no listener, so it would never fire.
     const stop = (): void => this.controller.abort();

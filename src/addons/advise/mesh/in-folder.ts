@@ -6,10 +6,11 @@ import { MS_PER_S, US_PER_S } from "../../../../models/base/units.ts";
 import { answerText } from "../../../../reports/answer/terminal.ts";
 import { codeIdentity } from "../../../bundle/code-identity.ts";
 import { type Run, run } from "../../../features/run/run.ts";
-import { saveAdvice } from "../../../features/sweep/advice-file.ts";
+import { ADVICE_FILE, saveAdvice } from "../../../features/sweep/advice-file.ts";
 import { type DraftSweepOptions, sweepDraft } from "../../../features/sweep/drafted-sweep.ts";
+import { checkStudyFolder } from "../../../features/sweep/study-folder.ts";
 import { type LoadedScenario, loadScenario } from "../../../platform/node/load-scenario.ts";
-import { writeManaged } from "../../../platform/node/managed-files.ts";
+import { writeManaged } from "../../../platform/node/output/managed-files.ts";
 import { SCENARIO_FILE } from "../../../study/store/study-files.ts";
 import type { Study } from "../../../study/study.ts";
 import type { ParsedMesh } from "../../importers/api.ts";
@@ -50,6 +51,7 @@ export async function sweepMesh(
   { scenario }: MeshAnalysis,
   options: Omit<DraftSweepOptions, "code">,
 ): Promise<Study | undefined> {
+  checkStudyFolder(options.folder, [ANSWERS_FILE, ADVICE_FILE]);
   return scenario === undefined ? undefined : await sweepDraft(scenario, { ...options, code: await codeIdentity() });
 }
 

@@ -1,9 +1,7 @@
 /** Builds the standalone simulator page, which holds the package's examples instead of a study. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
-import { makeFolder } from "../../../platform/node/fs-helpers.ts";
-import { systemReason } from "../../../platform/node/system-reason.ts";
 import { InputError } from "../../../run/input-error.ts";
 import { packForPage } from "../bundle/pack.ts";
 import { pageParts } from "../bundle/page-parts.ts";
@@ -36,7 +34,7 @@ const EXAMPLES: readonly (PageExample & { readonly file: string })[] = [
  * Renders the page as one self-contained HTML file.
  * @throws {InputError} if the simulator bundle is missing
  */
-async function standaloneHtml(): Promise<string> {
+export async function standaloneHtml(): Promise<string> {
   const parts = await pageParts();
   if (typeof parts === "string") throw new InputError(parts);
   const { starter, own } = parts;
@@ -58,21 +56,4 @@ function exampleFiles(example: string): { readonly [name: string]: string } {
   const file = join(SCENARIOS, example);
   const request = { file, set: [], seed: undefined };
   return pageScenario(readFileSync(file, "utf8"), request, ({ absolute }) => readFileSync(absolute, "utf8"))!.files;
-}
-
-/**
- * Writes the page, replacing an earlier generated one.
- * @throws {InputError} if another file has that name, or it cannot be written
- */
-export async function writeStandalonePage(file: string): Promise<void> {
-  try {
-    if (existsSync(file) && !readFileSync(file, "utf8").includes('<meta name="generator" content="resonance page">'))
-      throw new InputError(`${file} already exists and was not changed. Use another name.`);
-    const text = await standaloneHtml();
-    makeFolder(dirname(resolve(file)));
-    writeFileSync(file, text);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
-    throw new InputError(`${file} could not be written: ${systemReason(error)}.`);
-  }
 }

@@ -84,6 +84,11 @@ export async function simulateCluster(
   const { question, model, strategies, title } = query;
   if (strategies.length === 0) return { ...query, results: [] };
   const { sweepDraft } = await import("../../../features/sweep/drafted-sweep.ts");
+  const { checkStudyFolder } = await import("../../../features/sweep/study-folder.ts");
+  checkStudyFolder(
+    sweepOptions.folder,
+    ROUND_PATHS.map(([file]) => file),
+  );
   const { codeIdentity } = await import("../../../bundle/code-identity.ts");
   const { ThreadPool } = await import("../../../platform/node/thread-pool.ts");
   const options = {

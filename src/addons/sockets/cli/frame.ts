@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { attempt, wrongInput } from "../../../cli/failure.ts";
 import { argument, json, switchFlag, textFlag } from "../../../cli/flags.ts";
-import { writeNewFile } from "../../../cli/new-file.ts";
+import { checkOutputFile, writeOutputFile } from "../../../cli/output-file.ts";
 import { print, printResult, runFeature } from "../../../cli/terminal.ts";
 
 const feature = () => import("../frame/index.ts");
@@ -32,7 +32,8 @@ const inspect = Command.make(
 ).pipe(Command.withDescription("Print a frame's bytes field by field, even if it is damaged"));
 
 const description = argument("file", "The description (JSON); - is stdin");
-const out = textFlag("out", "file", "Write the frame to this new file instead of stdout");
+const out = textFlag("out", "file", "Write the frame to this file instead of stdout");
+const FRAME = { writer: "frame" };
 const hexOut = switchFlag("hex", "Write the frame as hexadecimal text");
 
 const encode = Command.make(
@@ -41,10 +42,11 @@ const encode = Command.make(
   Effect.fnUntraced(function* ({ out, json, ...options }) {
     if (out === undefined && !options.hex && !json && process.stdout.isTTY)
       return yield* wrongInput("A frame is binary: add --out or --hex.");
+    if (out !== undefined) yield* checkOutputFile(out, FRAME);
     const bytes = yield* attempt(async () => (await feature()).encodeFrameFile(options));
     const data = { bytes: bytes.length, hex: Buffer.from(bytes).toString("hex"), file: out ?? null };
     const output = options.hex ? `${data.hex}\n` : bytes;
-    if (out !== undefined) yield* writeNewFile(out, output);
+    if (out !== undefined) yield* writeOutputFile(out, [output], FRAME);
     else if (!json) yield* print(output);
     yield* printResult(json, { data, notes: out === undefined ? [] : [`${bytes.length} bytes are in ${out}.`] });
   }),

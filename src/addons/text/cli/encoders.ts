@@ -5,7 +5,7 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { attempt } from "../../../cli/failure.ts";
 import { backend, json, listFlag, switchFlag, textFlag } from "../../../cli/flags.ts";
-import { printResult, printToStderr } from "../../../cli/terminal.ts";
+import { printNote, printResult, printToStderr } from "../../../cli/terminal.ts";
 import { REPORT_FILE } from "../../../run/store/result-folder.ts";
 
 const flags = {
@@ -34,13 +34,11 @@ export const encoders = Command.make(
   flags,
   Effect.fnUntraced(function* ({ json, ...options }) {
     const { evaluateEncoders, writeEncodersPage } = yield* Effect.promise(() => import("../encoders/index.ts"));
-    const result = yield* attempt(() =>
-      evaluateEncoders(options, (...lines) => Effect.runFork(printToStderr(...lines))),
-    );
+    const result = yield* attempt(() => evaluateEncoders(options, printNote));
     yield* printResult(json, result);
     const { out } = options;
     if (out === undefined) return;
-    yield* attempt(() => writeEncodersPage(result.data, out));
+    yield* attempt(() => writeEncodersPage(result.data, out, printNote));
     yield* printToStderr(`The page is ${join(out, REPORT_FILE)}.`);
   }),
 ).pipe(Command.withDescription("Measure text encoders: semantic changes missed, and paraphrases sent"));

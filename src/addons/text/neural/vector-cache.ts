@@ -10,7 +10,8 @@ import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { EncodedText } from "../../../../models/encoder/text-network.ts";
-import { FileError, writeAtomically } from "../../../platform/node/atomic-file.ts";
+import { replaceFile } from "../../../platform/node/fs-helpers.ts";
+import { isSystemError } from "../../../platform/node/output/write-errors.ts";
 import { tryRead } from "../../../platform/node/try-read.ts";
 
 const HASH_BYTES = 32;
@@ -47,17 +48,17 @@ export class VectorCache {
    * Adds entries. Of two concurrent writers, one may lose its entries.
    * @returns the error if the folder is not writable
    */
-  async store(encoded: ReadonlyMap<string, EncodedText>): Promise<FileError | undefined> {
+  async store(encoded: ReadonlyMap<string, EncodedText>): Promise<Error | undefined> {
     try {
       for (const [name, shard] of groupByFile([...encoded.keys()])) {
         const records = new Map(this.#read(name));
         for (const { text, hash } of shard) records.set(hash, this.#encodeRecord(hash, encoded.get(text)!));
         const body = Buffer.concat([...records.values()]);
-        await writeAtomically(join(this.#folder, name), [createHash("sha256").update(body).digest(), body]);
+        replaceFile(join(this.#folder, name), Buffer.concat([createHash("sha256").update(body).digest(), body]));
       }
       return undefined;
     } catch (error) {
-      if (error instanceof FileError) return error;
+      if (isSystemError(error)) return error as Error;
       throw error;
     }
   }

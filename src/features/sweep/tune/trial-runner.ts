@@ -3,8 +3,7 @@
  * the folder gets its plan at the end, so a trial costs the same however long the search is.
  */
 
-import { join } from "node:path";
-import { claimFiles, writeManaged } from "../../../platform/node/managed-files.ts";
+import { writeManaged } from "../../../platform/node/output/managed-files.ts";
 import { saveStudyHeader } from "../../../platform/node/study-header.ts";
 import { keepInputs } from "../../../platform/node/sweep-copies.ts";
 import { VERSION } from "../../../run/version.ts";
@@ -18,13 +17,13 @@ import type { KeyedSettings } from "../../../study/store/cache-keys.ts";
 import { DamagedResultsError, deleteResults } from "../../../study/store/damaged-results.ts";
 import { formatPlanIdentity, PLAN_KEY } from "../../../study/store/plan-identity.ts";
 import { readSearchRuns, type StoredRun, type StudyHeader, toStoredRun } from "../../../study/store/read-study.ts";
-import { RESULTS_FILE } from "../../../study/store/store-file.ts";
-import { SCENARIO_FILE, STUDY_FILES } from "../../../study/store/study-files.ts";
-import { type PlannedCell, SweepStore } from "../../../study/store/sweep-store.ts";
+import { SCENARIO_FILE } from "../../../study/store/study-files.ts";
+import type { PlannedCell, SweepStore } from "../../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../../study/store/world-facts.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
 import { ReadingRanges } from "../reading-ranges.ts";
 import { requireOwnPlan, SAVE_INTERVAL_MS } from "../run-sweep.ts";
+import { openStudyStore } from "../study-folder.ts";
 import { type StudyPlan, toJobBase } from "../study-plan.ts";
 import { ExpectedJobs, type ExpectedTrial } from "./expected-jobs.ts";
 
@@ -101,9 +100,8 @@ export class TrialRunner {
 
   /** Opens the folder with an empty plan. Its results stay, so a repeated search simulates nothing until it gets further. */
   static async open(folder: string, plan: StudyPlan, options: TrialRunnerOptions): Promise<TrialRunner> {
-    claimFiles(folder, STUDY_FILES);
+    const runner = new TrialRunner(folder, await openStudyStore(folder), plan, options);
     writeManaged(folder, { [SCENARIO_FILE]: plan.opened.scenario.text });
-    const runner = new TrialRunner(folder, await SweepStore.open(join(folder, RESULTS_FILE)), plan, options);
     runner.#savePlan();
     return runner;
   }

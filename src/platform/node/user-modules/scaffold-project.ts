@@ -1,12 +1,12 @@
 /** Creates a new project from an example in `scenarios/`. */
 
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
-import { makeFolder, renamePath } from "../fs-helpers.ts";
-import { FolderError } from "../result-folder.ts";
+import { createFolder } from "../output/staged-folder.ts";
+import { FolderError } from "../output/write-errors.ts";
 
 /** Valid both as a protocol name and as an npm package name. */
 const VALID_NAME = /^[a-z][a-z0-9-]{0,31}$/;
@@ -47,7 +47,6 @@ export function scaffoldProject(family: CustomFamily | "firmware", folder: strin
     throw new FolderError(
       `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens, such as my-${family}, and not the name of a built-in ${family === "rules" ? "protocol, or stock" : family}.`,
     );
-  if (existsSync(absolute)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
   const example = (suffix: string) => {
     // Families without their own test share the board's.
     const template = join(PACKAGE_ROOT, `scenarios/own/my-${family}${suffix}`);
@@ -67,14 +66,7 @@ export function scaffoldProject(family: CustomFamily | "firmware", folder: strin
           [".gitignore", "node_modules/\nout/\n"],
         ]);
   if (HUNTED_FAMILIES.includes(family)) files.set("vitest.config.js", VITEST_CONFIG);
-  const tempFolder = `${absolute}.${process.pid}.part`;
-  try {
-    makeFolder(tempFolder);
-    for (const [file, text] of files) writeFileSync(join(tempFolder, file), text);
-    renamePath(tempFolder, absolute);
-  } finally {
-    if (existsSync(tempFolder)) rmSync(tempFolder, { recursive: true });
-  }
+  createFolder(folder, Object.fromEntries(files));
   return [...files.keys()];
 }
 

@@ -8,7 +8,7 @@ import { ARMS, SEEDS } from "../../../../src/addons/advise/mesh/mesh-scenario.ts
 import { parseMeshFile } from "../../../../src/addons/advise/mesh/parse-mesh.ts";
 import { formatMeshAssumptions } from "../../../../src/addons/advise/mesh/topology-text.ts";
 import { requireOpened } from "../../../../src/platform/node/load-scenario.ts";
-import { writeManaged } from "../../../../src/platform/node/managed-files.ts";
+import { writeManaged } from "../../../../src/platform/node/output/managed-files.ts";
 import { openScenarioText } from "../../../../src/platform/node/scenario-file.ts";
 import { build } from "../../../../src/run/build/build.ts";
 import { networkConnectivity } from "../../../../src/run/plan/connectivity.ts";

@@ -37,15 +37,12 @@ const bytesOf = (fields: object) => encodeFrame(described(fields).frame);
 const PAYLOAD = Uint8Array.of(0, 0x3c, 0, 0xc0);
 
 describe("resonance frame", () => {
-  it("encodes an encrypted and compressed frame to a new file, refuses to overwrite it, and decodes it", async () => {
+  it("encodes an encrypted and compressed frame to a file, and decodes it", async () => {
     const path = join(temporary.folder, "frame.bin");
     const file = temporary.write("f.json", JSON.stringify({ ...DESCRIPTION, flags: ["ZSTD", "XCHACHA"] }));
     const session = ["--key", key, "--salt", salt];
     const written = await called("frame", "encode", file, "--out", path, ...session);
     expect(written).toEqual({ code: 0, stdout: "", stderr: `${readFileSync(path).length} bytes are in ${path}.\n` });
-    expect((await called("frame", "encode", file, "--out", path, ...session)).stderr).toContain(
-      `${path} already exists`,
-    );
     const { code, stdout } = await called("frame", "decode", path, "--json", ...session);
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toEqual({

@@ -5,7 +5,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { requirePageFolderFree } from "../../../../src/addons/text/encoders/page-folder.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 
@@ -49,14 +48,13 @@ describe("resonance encoders", () => {
     expect(readFileSync(join(out, "data", "encoders.csv"), "utf8")).toMatch(
       /^encoder,vector,threshold,changesMissed,repeatsSent\r\n/,
     );
-    expect(() => requirePageFolderFree(["report.html", "data/encoders.csv", "charts/encoders.svg"], out)).not.toThrow();
   });
 
   it("does not overwrite another file with its page", async () => {
     temporary.write("report.html", "of a run");
     const { code, stdout, stderr } = await called("encoders", "--out", temporary.folder);
     expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
-    expect(stderr).toMatch(/other files.*report\.html/);
+    expect(stderr).toMatch(/report\.html/);
   });
 
   it.each([

@@ -1,5 +1,6 @@
 // `reserveFolder` creates a hidden staging folder (a draft), and `publishFolder` moves it into place. A draft's `.draft` file, the owner
 // mark, names the host and process that write it.
+
 import { spawnSync } from "node:child_process";
 import {
   existsSync,
@@ -17,15 +18,15 @@ import {
 import { hostname, tmpdir } from "node:os";
 import { basename, join, normalize } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { writeRunPage } from "../../../../src/features/run/write-page.ts";
 import {
   discardStaging,
-  FolderError,
   ownerMark,
   publishFolder,
-  replacePage,
   reserveFolder,
-} from "../../../src/platform/node/result-folder.ts";
-import { REQUIRED_FILES } from "../../../src/run/store/result-folder.ts";
+} from "../../../../src/platform/node/output/staged-folder.ts";
+import { FolderError } from "../../../../src/platform/node/output/write-errors.ts";
+import { REQUIRED_FILES } from "../../../../src/run/store/result-folder.ts";
 
 let base = "";
 beforeEach(() => {
@@ -80,7 +81,7 @@ describe("a result folder", () => {
     publishFolder(draft, files("1"));
     discardStaging(draft);
     const there = readdirSync(target, { recursive: true }).filter((name) => String(name).includes("."));
-    expect(there.sort()).toEqual(Object.keys(files("1")).map(normalize).sort());
+    expect(there.sort()).toEqual([".resonance.json", ...Object.keys(files("1"))].map(normalize).sort());
     expect(readdirSync(join(base, "deep"))).toEqual(["out"]);
   });
 
@@ -106,7 +107,7 @@ describe("a result folder", () => {
     mkdirSync(target);
     writeFileSync(join(target, "result.json"), "1");
     writeFileSync(join(target, "thesis.tex"), "precious");
-    expect(failureOf(() => reserveFolder(target))).toContain("result.json, thesis.tex");
+    expect(failureOf(() => reserveFolder(target))).toContain(join(target, "thesis.tex"));
     expect(readdirSync(base)).toEqual(["out"]);
     expect(readFileSync(join(target, "thesis.tex"), "utf8")).toBe("precious");
   });
@@ -115,8 +116,9 @@ describe("a result folder", () => {
     const target = join(base, "out");
     const hidden = { ".DS_Store": "", "._result.json": "", "inputs/Thumbs.db": "", "desktop.ini": "" };
     publishFolder(reserveFolder(target), { ...files("1"), ...hidden });
-    publishFolder(reserveFolder(target), { ...files("2"), ".notes": "precious" });
-    expect(failureOf(() => reserveFolder(target))).toContain("(.notes)");
+    publishFolder(reserveFolder(target), files("2"));
+    writeFileSync(join(target, ".notes"), "precious");
+    expect(failureOf(() => reserveFolder(target))).toContain(".notes");
   });
 
   it("keeps the new and the old results if it cannot be moved into place", () => {
@@ -125,10 +127,10 @@ describe("a result folder", () => {
     const draft = reserveFolder(target);
     writeFileSync(join(draft.temporary, ".draft"), deadMark());
     mkdirSync(join(`${draft.temporary}-old`, "in the way"), { recursive: true });
-    expect(failureOf(() => publishFolder(draft, files("2")))).toContain(draft.temporary);
+    expect(failureOf(() => publishFolder(draft, files("2")))).toContain(`${target}-new`);
     discardStaging(draft);
     discardStaging(reserveFolder(target));
-    expect([target, draft.temporary].map((one) => readFileSync(join(one, "result.json"), "utf8"))).toEqual(["1", "2"]);
+    expect([target, `${target}-new`].map((one) => readFileSync(join(one, "result.json"), "utf8"))).toEqual(["1", "2"]);
   });
 
   it.runIf(process.platform === "win32" && !existsSync("Q:/"))("is refused at once on a missing drive", () => {
@@ -144,12 +146,12 @@ describe("a result folder", () => {
     publishFolder(reserveFolder(target), files("1"));
     for (const own of ["inputs/mine.csv", "tables/mine.parquet"]) {
       writeFileSync(join(target, own), "precious");
-      expect(failureOf(() => reserveFolder(target))).toContain(`(${own})`);
+      expect(failureOf(() => reserveFolder(target))).toContain(join(target, own));
       rmSync(join(target, own));
     }
     discardStaging(reserveFolder(target));
-    rmSync(join(target, "manifest.json"));
-    expect(failureOf(() => reserveFolder(target))).toContain("(inputs/readings.csv, ");
+    for (const record of ["manifest.json", ".resonance.json"]) rmSync(join(target, record));
+    expect(failureOf(() => reserveFolder(target))).toContain(join(target, "inputs/readings.csv"));
   });
 
   it("has its page and charts replaced without changes to other files", () => {
@@ -164,7 +166,7 @@ describe("a result folder", () => {
     for (const own of ["mine/thesis.tex", "charts/mine.svg"]) writeFileSync(join(target, own), "precious");
     const filesIn = () => readdirSync(target, { recursive: true }).map(String);
     const before = filesIn();
-    replacePage(target, { "charts/map.svg": "2", "report.html": "2" });
+    writeRunPage(target, { "charts/map.svg": "2", "report.html": "2" });
     const after = filesIn();
     expect(before.filter((name) => !after.includes(name))).toEqual([join("charts", "map.png")]);
     const read = (path: string) => readFileSync(join(target, path), "utf8");
@@ -182,7 +184,7 @@ describe("a result folder", () => {
     const target = join(base, "out");
     publishFolder(reserveFolder(target), { ...files("1"), "report.html": "1" });
     writeFileSync(join(target, "charts"), "in the way");
-    const failure = failureOf(() => replacePage(target, { "charts/map.svg": "2", "report.html": "2" }));
+    const failure = failureOf(() => writeRunPage(target, { "charts/map.svg": "2", "report.html": "2" }));
     expect(failure).toContain(target);
     expect(readFileSync(join(target, "report.html"), "utf8")).toBe("1");
     expect(readdirSync(base)).toEqual(["out"]);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import { sweep } from "../../../src/features/sweep/index.ts";
-import { writeManaged } from "../../../src/platform/node/managed-files.ts";
+import { writeManaged } from "../../../src/platform/node/output/managed-files.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 

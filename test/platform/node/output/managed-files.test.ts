@@ -1,13 +1,12 @@
-// Managed files are those that the program wrote and may replace. `claimFiles` reserves their names before the work begins, and throws if
+// Managed files are those that the program wrote and may replace. `checkFiles` checks their names before the work begins, and throws if
 // one is the user's; `writeManaged` writes them.
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { claimFiles, removeManaged, writeManaged } from "../../../src/platform/node/managed-files.ts";
-import { saveStudyHeader } from "../../../src/platform/node/study-header.ts";
-import { SweepStore } from "../../../src/study/store/sweep-store.ts";
-import { thrownBy } from "../../input/support.ts";
+import { checkFiles, removeManaged, writeManaged } from "../../../../src/platform/node/output/managed-files.ts";
+import { SweepStore } from "../../../../src/study/store/sweep-store.ts";
+import { thrownBy } from "../../../input/support.ts";
 
 let base = "";
 beforeEach(() => {
@@ -20,14 +19,15 @@ const read = (name) => readFileSync(join(base, name), "utf8");
 const NAMES = ["scenario.yaml", "report.html", "data/settings.csv"];
 
 describe("managed files in a shared folder", () => {
-  it("never replace a foreign file, and nothing is written on a conflict", () => {
+  it("never replace a foreign file, and stay together in another folder on a conflict", () => {
     write("report.html", "precious");
     write("notes.txt", "precious");
-    const { message } = thrownBy(() => claimFiles(base, NAMES));
+    const { message } = thrownBy(() => checkFiles(base, NAMES));
     expect(message).toMatch(/report\.html.*--out/);
     expect(message).not.toContain("notes.txt");
     expect(() => writeManaged(base, { "scenario.yaml": "1", "report.html": "1" })).toThrow("report.html");
-    expect(readdirSync(base).sort()).toEqual(["notes.txt", "report.html"]);
+    expect(readdirSync(base).sort()).toEqual(["new-files", "notes.txt", "report.html"]);
+    expect(["new-files/scenario.yaml", "new-files/report.html"].map(read)).toEqual(["1", "1"]);
     expect(read("report.html")).toBe("precious");
   });
 
@@ -35,7 +35,7 @@ describe("managed files in a shared folder", () => {
     const folder = join(base, "out");
     writeManaged(folder, { "a.svg": "1", "edited.svg": "1", "input.yaml": "1", "../outside.svg": "1" });
     for (const name of ["out/edited.svg", "out/own.svg"]) write(name, "precious");
-    expect(removeManaged(folder, () => true, join(folder, "input.yaml"))).toEqual({
+    expect(removeManaged(folder, () => true, { input: join(folder, "input.yaml") })).toEqual({
       removed: ["a.svg"],
       changed: ["edited.svg"],
     });
@@ -52,15 +52,15 @@ describe("managed files in a shared folder", () => {
 
   it("are replaced repeatedly, until the user edits them", () => {
     write("notes.txt", "precious");
-    claimFiles(base, NAMES);
+    checkFiles(base, NAMES);
     for (const content of ["1", "2", "1"]) {
       writeManaged(base, { "scenario.yaml": content, "data/settings.csv": content });
       expect(read("scenario.yaml")).toEqual(content);
       expect(read("data/settings.csv")).toEqual(content);
-      claimFiles(base, NAMES);
+      checkFiles(base, NAMES);
     }
     write("scenario.yaml", "1, and my remarks");
-    expect(() => claimFiles(base, NAMES)).toThrow("scenario.yaml");
+    expect(() => checkFiles(base, NAMES)).toThrow("scenario.yaml");
     expect(() => writeManaged(base, { "scenario.yaml": "3" })).toThrow("scenario.yaml");
     writeManaged(base, { "report.html": "3" });
     expect(read("scenario.yaml")).toBe("1, and my remarks");
@@ -70,36 +70,25 @@ describe("managed files in a shared folder", () => {
   it("never include or overwrite the input file", () => {
     write("scenario.yaml", "mine");
     const input = join(base, ".", "scenario.yaml");
-    claimFiles(base, NAMES, input);
-    writeManaged(base, { "scenario.yaml": "not mine" }, input);
+    checkFiles(base, NAMES, { input });
+    writeManaged(base, { "scenario.yaml": "not mine" }, { input });
     expect(read("scenario.yaml")).toBe("mine");
-    expect(() => claimFiles(base, NAMES)).toThrow("scenario.yaml");
+    expect(() => checkFiles(base, NAMES)).toThrow("scenario.yaml");
   });
 
   it("are recognised in folders of versions that kept no record of them", async () => {
     mkdirSync(join(base, "data"));
     for (const name of NAMES) write(name, "older");
     write("results.sqlite", "somebody's own");
-    expect(() => claimFiles(base, NAMES)).toThrow("data/settings.csv");
+    expect(() => checkFiles(base, NAMES)).toThrow("data/settings.csv");
     rmSync(join(base, "results.sqlite"));
     (await SweepStore.open(join(base, "results.sqlite"))).close();
-    claimFiles(base, NAMES);
+    checkFiles(base, NAMES);
     writeManaged(base, { "report.html": "newer" });
+    expect(read("earlier-files/report.html")).toBe("older");
+    writeManaged(base, { "data/settings.csv": "newer" });
     write("data/settings.csv", "mine");
-    expect(() => claimFiles(base, NAMES)).toThrow("data/settings.csv");
-  });
-
-  it("are still recognised after such a version has continued the sweep", async () => {
-    const store = await SweepStore.open(join(base, "results.sqlite"));
-    saveStudyHeader(store, { seeds: [] } as never);
-    writeManaged(base, { "report.html": "newer" });
-    write("report.html", "older");
-    expect(() => claimFiles(base, NAMES)).toThrow("report.html");
-    // An older version writes the study header without a checksum.
-    store.note("study", JSON.stringify({ seeds: [] }));
-    store.close();
-    claimFiles(base, NAMES);
-    writeManaged(base, { "report.html": "newer" });
+    expect(() => checkFiles(base, NAMES)).toThrow("data/settings.csv");
   });
 
   it("are still recognised in a copy of the folder", () => {
@@ -118,6 +107,6 @@ describe("managed files in a shared folder", () => {
     rmSync(join(base, "data"));
     writeManaged(base, { "data/settings.csv": "2", "report.html": "2" });
     expect(read("report.html")).toBe("2");
-    expect(existsSync(join(base, "data/settings.csv.part"))).toBe(false);
+    expect(readdirSync(base).filter((name) => name.endsWith(".part"))).toEqual([]);
   });
 });

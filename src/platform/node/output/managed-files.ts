@@ -1,0 +1,234 @@
+/** Writes and removes a command's files in a folder that may also hold the user's, such as `--out .`. The ledger decides which it may. */
+
+import {
+  accessSync,
+  constants,
+  cpSync,
+  existsSync,
+  lstatSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, extname, join } from "node:path";
+import { threadId } from "node:worker_threads";
+import { shortList } from "../../../../models/data/table/name-text.ts";
+import { type FolderFiles, isInputCopy } from "../../../run/store/result-folder.ts";
+import { makeFolder, renamePath } from "../fs-helpers.ts";
+import { systemReason } from "../system-reason.ts";
+import { type FileHashes, hashOf, judgeFile, readLedger, type Writer, writeLedger } from "./ledger.ts";
+import { deriveLedger } from "./unrecorded-files.ts";
+import { FolderError } from "./write-errors.ts";
+
+/** Receives the earlier outputs whose content was not recorded, since the user may have changed them. */
+export const EARLIER_FOLDER = "earlier-files";
+/** Receives an output that cannot take its place. */
+const UNPLACED_FOLDER = "new-files";
+
+export interface OutputOptions {
+  /** Default: `sweep`. */
+  readonly writer?: Writer;
+  /** An input file, which is left alone even if it has the path of an output. */
+  readonly input?: string | undefined;
+  /** Recognises an earlier output that the ledger lacks. By default, such a file is the user's. */
+  readonly isEarlierOutput?: (file: string) => boolean;
+  /** What the user can do about a file in the way, besides moving it. */
+  readonly remedy?: string;
+  readonly onNote?: ((sentence: string) => void) | undefined;
+}
+
+/** Finished temporary files, by the relative path that each is meant for. */
+export type DraftFiles = { readonly [path: string]: string };
+
+/**
+ * The files of a command in a folder.
+ * @param paths those to be written
+ */
+export function openLedger(folder: string, options: OutputOptions = {}, paths: readonly string[] = []): FileHashes {
+  const { writer = "sweep", input, isEarlierOutput } = options;
+  const recorded =
+    readLedger(folder, writer) ??
+    Object.fromEntries(Object.entries(deriveLedger(folder, writer)).filter(([path]) => !isInput(folder, path, input)));
+  const isRecognised = (path: string): boolean =>
+    lstatSync(join(folder, path), { throwIfNoEntry: false })?.isFile() === true &&
+    isEarlierOutput?.(join(folder, path)) === true;
+  const earlier = paths.filter((path) => !Object.hasOwn(recorded, path) && isRecognised(path));
+  return { ...recorded, ...Object.fromEntries(earlier.map((path) => [path, []])) };
+}
+
+/**
+ * Checks before the work that these files could be written. It changes nothing.
+ * @throws {FolderError} if one of them is not the command's own; or the file system's error
+ */
+export function checkFiles(folder: string, paths: readonly string[], options: OutputOptions = {}): void {
+  const { remedy = "name another folder with --out" } = options;
+  const targets = [...new Set(paths)].filter((path) => !isInput(folder, path, options.input));
+  const parents = [...new Set(targets.map(dirname))];
+  const notFolders = parents.filter((path) => isFolder(join(folder, path)) === false);
+  if (notFolders.length > 0)
+    throw new FolderError(`${join(folder, notFolders[0])} is a file, and not a folder. Move it away, or ${remedy}.`);
+  const ledger = openLedger(folder, options, targets);
+  const foreign = targets.filter((path) => judgeFile(folder, path, ledger) === "foreign");
+  if (foreign.length > 0)
+    throw new FolderError(
+      `${describeObstacle(folder, foreign)} Move ${foreign.length === 1 ? "it" : "them"} away, or ${remedy}.`,
+    );
+  let existing = folder;
+  while (!existsSync(existing) && existing !== dirname(existing)) existing = dirname(existing);
+  accessSync(existing, constants.W_OK);
+}
+
+/** Names the files that are in the way. */
+export function describeObstacle(folder: string, foreign: readonly string[]): string {
+  const files = foreign.map((path) => join(folder, path)).map((file) => (isFolder(file) ? `the folder ${file}` : file));
+  return `Nothing was replaced: this command did not write ${shortList(files, 3)}, or ${files.length === 1 ? "it was" : "they were"} changed since.`;
+}
+
+/**
+ * Writes files, each atomically, and creates their folders.
+ * @throws as {@link placeFiles}
+ */
+export function writeManaged(folder: string, files: FolderFiles, options: OutputOptions = {}): void {
+  const paths = Object.keys(files).filter((path) => !isInput(folder, path, options.input));
+  const drafts: { [path: string]: string } = {};
+  try {
+    makeFolder(folder);
+    for (const path of paths) {
+      drafts[path] = draftFile(folder);
+      writeFileSync(drafts[path], files[path]);
+    }
+    placeFiles(folder, drafts, options);
+  } finally {
+    for (const draft of Object.values(drafts)) rmSync(draft, { force: true });
+  }
+}
+
+let draftCount = 0;
+
+/** A name for a temporary file, which no other process or thread uses. */
+export function draftFile(folder: string): string {
+  return join(folder, `.resonance-${process.pid}-${threadId}-${draftCount++}.part`);
+}
+
+/**
+ * Moves finished files into place, if all that they replace is the command's own at this moment.
+ * @throws {FolderError} if not, or if a move fails; the message names the folder that then has the files
+ */
+export function placeFiles(folder: string, drafts: DraftFiles, options: OutputOptions = {}): void {
+  try {
+    replaceOwnFiles(folder, drafts, options);
+  } catch (error) {
+    const unplaced = Object.entries(drafts).filter(([, draft]) => existsSync(draft));
+    if (unplaced.length === 0) throw error;
+    const kept = unusedPath(join(folder, UNPLACED_FOLDER));
+    for (const [path, draft] of unplaced) moveFile(draft, join(kept, path));
+    throw keptError(error, folder, unplaced.length === 1 ? join(kept, unplaced[0][0]) : kept);
+  }
+}
+
+function replaceOwnFiles(folder: string, drafts: DraftFiles, options: OutputOptions): void {
+  const { writer = "sweep", onNote } = options;
+  const paths = Object.keys(drafts);
+  const hashes = Object.fromEntries(paths.map((path) => [path, [hashOf(drafts[path])]]));
+  const ledger = openLedger(folder, options, paths);
+  const { foreign = [], unverified = [] } = Object.groupBy(paths, (path) => judgeFile(folder, path, ledger));
+  if (foreign.length > 0) throw new FolderError(describeObstacle(folder, foreign));
+  for (const path of paths) makeFolder(dirname(join(folder, path)));
+  const differing = unverified.filter((path) => hashOf(join(folder, path)) !== hashes[path][0]);
+  keepEarlier(folder, differing, onNote);
+  // Both contents are accepted meanwhile, so that the ledger stays valid if the process dies.
+  const both = paths.map((path) => [path, [...new Set([...(ledger[path] ?? []), ...hashes[path]])]]);
+  writeLedger(folder, writer, { ...ledger, ...Object.fromEntries(both) });
+  for (const path of paths) renamePath(drafts[path], join(folder, path));
+  writeLedger(folder, writer, { ...readLedger(folder, writer), ...hashes });
+}
+
+/** The error for a finished output that could not take its place in `target`, and is in `kept` instead. */
+export function keptError(cause: unknown, target: string, kept: string): FolderError {
+  const problem =
+    cause instanceof FolderError
+      ? cause.message
+      : `The output could not be moved to ${target}: ${systemReason(cause)}.`;
+  return new FolderError(`${problem} The new output is kept in ${kept}.`, { cause });
+}
+
+/**
+ * Moves earlier outputs whose content was not recorded out of the way.
+ * @param from the folder that has them now
+ */
+export function keepEarlier(
+  folder: string,
+  paths: readonly string[],
+  onNote: OutputOptions["onNote"],
+  from = folder,
+): void {
+  if (paths.length === 0) return;
+  const kept = join(folder, EARLIER_FOLDER);
+  for (const path of paths) moveFile(join(from, path), unusedPath(join(kept, path)));
+  onNote?.(
+    `Moved to ${kept}, since no record shows whether you changed them: ${shortList(paths, 3)}. You can delete that folder.`,
+  );
+}
+
+/** Copies a folder into the first unused numbered one below `archive`, and returns that. */
+export function copyAside(folder: string, archive: string): string {
+  let number = 1;
+  while (existsSync(join(archive, String(number)))) number++;
+  cpSync(folder, join(archive, String(number)), { recursive: true });
+  return join(archive, String(number));
+}
+
+function moveFile(from: string, to: string): void {
+  makeFolder(dirname(to));
+  renamePath(from, to);
+}
+
+/** The path itself if nothing has it, or else with the first free number: `notes-2.txt`. */
+export function unusedPath(path: string, isUsable = (_file: string): boolean => false): string {
+  const extension = extname(path);
+  const stem = path.slice(0, path.length - extension.length);
+  let unused = path;
+  for (let i = 2; lstatSync(unused, { throwIfNoEntry: false }) && !isUsable(unused); i++)
+    unused = `${stem}-${i}${extension}`;
+  return unused;
+}
+
+/** A file in the folder or in a subfolder. A ledger may be someone else's, so its other paths are not trusted. */
+const INNER_FILE = /^(\w+\/)?[^/\\]+\.\w+$/;
+
+/**
+ * Removes files that the command wrote, except the input file. Those that the user changed stay, and are the user's from then on.
+ * @param isSelected receives relative paths
+ */
+export function removeManaged(
+  folder: string,
+  isSelected: (path: string) => boolean,
+  options: OutputOptions = {},
+): { readonly removed: readonly string[]; readonly changed: readonly string[] } {
+  const { writer = "sweep", input, onNote } = options;
+  const ledger = openLedger(folder, options);
+  const paths = Object.keys(ledger).filter(
+    (path) => (INNER_FILE.test(path) || isInputCopy(path)) && isSelected(path) && !isInput(folder, path, input),
+  );
+  const {
+    unchanged = [],
+    unverified = [],
+    foreign = [],
+  } = Object.groupBy(paths, (path) => judgeFile(folder, path, ledger));
+  for (const path of unchanged) rmSync(join(folder, path), { force: true });
+  keepEarlier(folder, unverified, onNote);
+  if (paths.length > 0)
+    writeLedger(folder, writer, Object.fromEntries(Object.entries(ledger).filter(([path]) => !paths.includes(path))));
+  return { removed: unchanged, changed: foreign };
+}
+
+/** `undefined` if nothing has this path. */
+function isFolder(path: string): boolean | undefined {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory();
+}
+
+function isInput(folder: string, path: string, input: string | undefined): boolean {
+  const file = join(folder, path);
+  return input !== undefined && existsSync(file) && existsSync(input) && realpathSync(file) === realpathSync(input);
+}

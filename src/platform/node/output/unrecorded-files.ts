@@ -1,0 +1,57 @@
+/** Derives a ledger for a result folder without one: an earlier release wrote it, or it was copied without its hidden files. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { CHART_IDS } from "../../../../reports/charts/chart.ts";
+import {
+  CAPTURE_FOLDER,
+  CAPTURE_INDEX_FILE,
+  chartFile,
+  DISSECTOR_FILE,
+  LOG_FILE,
+  MANIFEST_FILE,
+  REPORT_FILE,
+} from "../../../run/store/result-folder.ts";
+import { isStoreFile, RESULTS_FILE } from "../../../study/store/store-file.ts";
+import { STUDY_FILES } from "../../../study/store/study-files.ts";
+import { tryRead } from "../try-read.ts";
+import { type FileHashes, readLedger, type Writer } from "./ledger.ts";
+
+/** The files that a folder's own results show to be a command's output. */
+export function deriveLedger(folder: string, writer: Writer): FileHashes {
+  if (writer === "run") return { ...deriveForRun(folder), ...deriveForCaptures(folder) };
+  return writer === "sweep" ? deriveForSweep(folder) : {};
+}
+
+/** The manifest has the hashes of all but itself, the page and the log. Exported figures were recorded like a sweep's. */
+function deriveForRun(folder: string): FileHashes {
+  const manifest = readJson(join(folder, MANIFEST_FILE));
+  if (manifest?.kind !== "run") return {};
+  const charts = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
+  return {
+    ...withoutHashes(folder, [MANIFEST_FILE, REPORT_FILE, LOG_FILE, ...charts]),
+    ...Object.fromEntries(Object.entries(manifest.contents ?? {}).map(([path, hash]) => [path, [String(hash)]])),
+    ...readLedger(folder, "sweep"),
+  };
+}
+
+function deriveForCaptures(folder: string): FileHashes {
+  const index = readJson(join(folder, CAPTURE_FOLDER, CAPTURE_INDEX_FILE));
+  const names = index ? [...Object.keys(index), CAPTURE_INDEX_FILE, DISSECTOR_FILE] : [];
+  return withoutHashes(
+    folder,
+    names.map((name) => `${CAPTURE_FOLDER}/${name}`),
+  );
+}
+
+function deriveForSweep(folder: string): FileHashes {
+  const hasResults = [".", "first-look"].some((inner) => isStoreFile(join(folder, inner, RESULTS_FILE)));
+  return hasResults ? withoutHashes(folder, [...STUDY_FILES, "first-look.yaml", "what-if.yaml", "advice.json"]) : {};
+}
+
+function withoutHashes(folder: string, paths: readonly string[]): FileHashes {
+  return Object.fromEntries(paths.filter((path) => existsSync(join(folder, path))).map((path) => [path, []]));
+}
+
+function readJson(file: string): { readonly [key: string]: unknown } | undefined {
+  return tryRead(() => JSON.parse(readFileSync(file, "utf8")));
+}

@@ -21,6 +21,7 @@ import { SCENARIO_FILE } from "../../../study/store/study-files.ts";
 import type { PlannedCell, SweepStore } from "../../../study/store/sweep-store.ts";
 import { readWorldInfo } from "../../../study/store/world-facts.ts";
 import { type Parameters, parametersKey } from "../../../study/study.ts";
+import { ModuleCheck, type ModuleCheckOptions } from "../module-check.ts";
 import { ReadingRanges } from "../reading-ranges.ts";
 import { requireOwnPlan, SAVE_INTERVAL_MS } from "../run-sweep.ts";
 import { openStudyStore } from "../study-folder.ts";
@@ -52,7 +53,7 @@ interface UnsavedRun extends TrialResult {
 
 const runKey = (armKey: string, seed: string): string => `${armKey} ${seed}`;
 
-export interface TrialRunnerOptions {
+export interface TrialRunnerOptions extends Pick<ModuleCheckOptions, "onNote"> {
   readonly code: string;
   /** The command of the whole study, which `merge` prints. */
   readonly command: string;
@@ -72,6 +73,7 @@ export class TrialRunner {
   readonly #options: TrialRunnerOptions;
   readonly #scheduler: TrialScheduler;
   readonly #expectedJobs: ExpectedJobs;
+  readonly #moduleCheck: ModuleCheck;
   /** The cells by protocol and parameters; `undefined` for invalid ones. */
   readonly #cells = new Map<string, StoredCell | undefined>();
   /** The runs that wait for the next commit, by {@link runKey}. Searches go on with them meanwhile. */
@@ -96,6 +98,7 @@ export class TrialRunner {
     this.#options = options;
     this.#scheduler = new TrialScheduler(options.executor, options.signal ?? new AbortController().signal);
     this.#expectedJobs = new ExpectedJobs(plan, file, options.code, this.seeds);
+    this.#moduleCheck = new ModuleCheck(file, options.code);
   }
 
   /** Opens the folder with an empty plan. Its results stay, so a repeated search simulates nothing until it gets further. */
@@ -127,6 +130,12 @@ export class TrialRunner {
     if (stored === undefined) return { failure: "the scenario refuses these settings", isRefused: true };
     const [arm] = stored.planned.arms;
     const seeds = this.seeds.slice(firstSeed, firstSeed + request.seeds);
+    await this.#moduleCheck.checkArm(
+      this.#file,
+      toJobBase(this.#plan, stored.planned, seeds[0], this.#options.code),
+      "trial",
+      this.#options,
+    );
     let runs = this.#read(arm.key, seeds);
     // Other failures are tried again, since their cause may have passed.
     const missing = seeds.filter((_, at) => !runs[at].measures && !(endedAfter(runs[at].failure) >= eventLimit));

@@ -23,9 +23,10 @@ protocols:
   resonance: { threshold: 0.1, vector: trit5 }
   flood: { kind: resonance, threshold: 0.1, route: flood, ttl: 8 }
   resonance-por: { threshold: 0.1 }
-  por:
+  por: { radio: { listening: { kind: lpl, phase: independent } } }
 sweep:
   radio.listening: [{ kind: lpl, phase: independent, afterCorruptCopy: listen }, { kind: lpl, phase: steered }, always-on]
   nodes.placement: [{ kind: grid, spacing: 25 m }, { kind: line, spacing: 40 m }]
   routing: [known, rpl]
   security: [none, link, tls]
+  protocols.por.radio: [null] # it listens like the others

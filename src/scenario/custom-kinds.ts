@@ -1,10 +1,12 @@
 /** Registry of user-defined model kinds. They are found by name like built-in kinds, but are not listed. */
+
 import { describe, type VariantCatalogue } from "../../models/base/parameters.ts";
 import { objectiveCatalogue } from "../../sim/net/rpl/objective.ts";
 import type { CustomFamily, CustomKind } from "../../sim/protocol/custom/custom-kind.ts";
 import { type RulesModel, rulesCatalogue } from "../../sim/protocol/resonance/rules.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { REDEFINABLE_SETTINGS, scenarioDescription, sharedProtocolSettings } from "./description.ts";
+import { isResonance } from "./protocol-profile.ts";
 
 export interface CustomKindEntry {
   readonly model: CustomKind;
@@ -64,17 +66,10 @@ export function findCustomKind(family: CustomFamily, kind: unknown): CustomKindE
   return registry.get(`${family} ${kind}`);
 }
 
-/** Whether a kind of protocol is Resonance or one of its presets, which accept a module as `rules`. */
-export function takesRules(kind: unknown): boolean {
-  if (typeof kind !== "string") return false;
-  const rules = (protocol.catalogue as VariantCatalogue)[kind]?.parameters?.rules;
-  return rules?.type === "variant" && rules.catalogue === rulesCatalogue;
-}
-
 /** The module of rules in a protocol's validated entry, if it has one. */
 export function findRules(entry: object | undefined): (RulesModel & VariantCatalogue[string]) | undefined {
   const { kind, rules } = (entry ?? {}) as { readonly kind?: string; readonly rules?: { readonly kind: string } };
-  return takesRules(kind) ? (findCustomKind("rules", rules?.kind)?.model as ReturnType<typeof findRules>) : undefined;
+  return isResonance(kind) ? (findCustomKind("rules", rules?.kind)?.model as ReturnType<typeof findRules>) : undefined;
 }
 
 /** Whether a kind is built in. */

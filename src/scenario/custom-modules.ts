@@ -7,8 +7,9 @@ import { relative, resolve, sep } from "node:path";
 import type { GuestKind } from "../../models/base/parameters.ts";
 import { capital } from "../../models/base/text-format.ts";
 import { type CustomFamily, familyOfKey, isModulePath } from "../../sim/protocol/custom/custom-kind.ts";
-import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind, takesRules } from "./custom-kinds.ts";
+import { type CustomKindEntry, findCustomKind, isBuiltIn, registerCustomKind } from "./custom-kinds.ts";
 import type { MutableSettings } from "./description.ts";
+import { isResonance } from "./protocol-profile.ts";
 import { isSettings } from "./shape.ts";
 import { describeValue, type InvalidSetting, type InvalidValue, type SettingPath } from "./value-error.ts";
 
@@ -145,8 +146,8 @@ function boardFromPath({ path }: Slot): SettingPath {
 function findSlots(owner: MutableSettings, outer: SettingPath = []): readonly Slot[] {
   const areProtocols = outer.length === 1 && outer[0] === "protocols";
   const isBuiltInProtocol = outer.length === 2 && outer[0] === "protocols" && owner.from === undefined;
-  const isResonance = isBuiltInProtocol && takesRules(owner.kind ?? outer[1]);
-  const section = isResonance ? "resonance" : outer.at(-1) === "rpl" ? "rpl" : undefined;
+  const takesRules = isBuiltInProtocol && isResonance(owner.kind ?? outer[1]);
+  const section = takesRules ? "resonance" : outer.at(-1) === "rpl" ? "rpl" : undefined;
   return Object.entries(owner).flatMap(([key, value]) => {
     if (outer.length === 0 && (key === "sweep" || key === "tune")) return [];
     const path = [...outer, Array.isArray(owner) ? Number(key) : key];

@@ -28,7 +28,9 @@ interface MessageSource {
   readonly traffic?: { readonly to?: unknown } | undefined;
 }
 
-type MessageSources = MessageSource & { readonly nodes: { readonly groups?: readonly MessageSource[] | undefined } };
+export type MessageSources = MessageSource & {
+  readonly nodes: { readonly groups?: readonly MessageSource[] | undefined };
+};
 
 /** Classifies the sources of a scenario and of its groups. */
 export function surveySources(settings: MessageSources) {

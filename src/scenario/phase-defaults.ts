@@ -2,9 +2,10 @@
 
 import { ROUND_INTERVALS } from "../../sim/protocol/resonance/phase-locking/settings.ts";
 import type { FreeSettings, MutableSettings } from "./description.ts";
+import { phaseLockPath } from "./protocol-profile.ts";
 import { printQuantity } from "./quantity.ts";
 import type { Scenario } from "./resolved.ts";
-import { isSettings } from "./shape.ts";
+import { isSettings, valueAt } from "./shape.ts";
 
 type Entries = { [protocol: string]: MutableSettings };
 
@@ -24,11 +25,10 @@ export function lengthenPhaseDefaults(
   { settings, readable }: Pick<Scenario, "settings" | "readable">,
 ): void {
   for (const [name, entry] of Object.entries(settings.protocols as Entries)) {
-    // The protocol `por` is phase locking itself.
-    const [own, resolved, printed] = [written, settings, readable].map(({ protocols }) => {
-      const protocol = (protocols as Entries)[name];
-      return (entry.kind === "por" ? protocol : protocol?.phase) as MutableSettings | undefined;
-    });
+    const path = ["protocols", name, ...phaseLockPath(entry.kind)];
+    const [own, resolved, printed] = [written, settings, readable].map(
+      (form) => valueAt(form, path) as MutableSettings | undefined,
+    );
     if (!isSettings(resolved)) continue;
     const intervalUs = checkIntervalUs((entry.radio ?? settings.radio) as FreeSettings);
     for (const [key, { usual }] of Object.entries(ROUND_INTERVALS)) {

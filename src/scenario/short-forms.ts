@@ -11,8 +11,9 @@ import { findRadio } from "../../sim/radio/medium-factory.ts";
 import { CHANNEL_KEYS } from "./describe-channel.ts";
 import { expandExpect } from "./describe-expect.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "./description.ts";
+import { findProtocol, formsMesh, isResonance, usesNetworkServer } from "./protocol-profile.ts";
 import { parseQuantity } from "./quantity.ts";
-import { isSettings } from "./shape.ts";
+import { isSettings, valueAt } from "./shape.ts";
 import { shortEncoderPath } from "./trained-encoders.ts";
 import type { SettingPath } from "./value-error.ts";
 
@@ -175,10 +176,6 @@ function inferBoard(root: MutableSettings): void {
   if (first !== undefined && !hasRadio(boards[0])) root.nodes = { ...nodes, board: first[0] };
 }
 
-/** Protocols that suit a network server behind the gateways, and protocols that always form a mesh. */
-export const SERVER_PROTOCOLS = ["mqtt", "mqtt-deadband", "lorawan"];
-export const MESH_PROTOCOLS = ["meshtastic", "meshcore", "bluetooth-mesh"];
-
 /** Configures a radio that supports both for mesh or server operation. Any mesh protocol takes precedence. */
 function inferNetworkMode(root: MutableSettings): void {
   const { radio, protocols } = root;
@@ -186,10 +183,9 @@ function inferNetworkMode(root: MutableSettings): void {
   const { server, withMeshDefaults } = findRadio(settings.kind) ?? {};
   if (!isSettings(protocols)) return;
   const kinds = Object.entries(protocols).map(([name, protocol]) => kindOf(name, protocol));
-  const isAmong = (known: readonly string[]) => known.some((kind) => kinds.includes(kind));
-  const isMesh = isAmong(MESH_PROTOCOLS);
+  const isMesh = kinds.some(formsMesh);
   if (isMesh && withMeshDefaults !== undefined) root.radio = withMeshDefaults(settings);
-  if (!isMesh && server !== undefined && root.topology === undefined && isAmong(SERVER_PROTOCOLS))
+  if (!isMesh && server !== undefined && root.topology === undefined && kinds.some(usesNetworkServer))
     root.radio = server.settingsFor(settings);
 }
 
@@ -197,9 +193,6 @@ function inferNetworkMode(root: MutableSettings): void {
 export function kindOf(name: string, entry: unknown): unknown {
   return typeof entry === "string" ? entry : (isSettings(entry) && entry.kind) || name;
 }
-
-/** The protocols whose messages pass a broker or server at a gateway. */
-export const BROKER_PROTOCOLS = ["mqtt", "mqtt-deadband", "mqtt-sn", "coap"];
 
 export function hasWindows({ sensor }: MutableSettings): boolean {
   const kind = isSettings(sensor) ? sensor.kind : sensor;
@@ -212,22 +205,20 @@ function inferAlignment(root: MutableSettings): void {
   if (!isSettings(protocols)) return;
   const isTrained = ({ encoder = root.encoder }: FreeSettings) =>
     hasWindows(root) || (isSettings(encoder) && Array.isArray(encoder.of) && encoder.of.length > 1);
-  // This preset aligns even if the scenario has no such setting.
   const entries = Object.entries(protocols).map(([name, written]) => {
     const entry = typeof written === "string" ? { kind: written } : (written ?? {});
-    const isPreset = isSettings(entry) && (entry.kind ?? name) === "resonance-aligned";
-    return [name, isPreset && isTrained(entry) ? { alignment: {}, ...entry } : written];
-  });
-  root.protocols = Object.fromEntries(entries);
-  changeProtocols(root, (entry) => {
-    const { alignment } = entry;
-    if (!isSettings(alignment) || alignment.with === "nobody" || !isTrained(entry)) return false;
+    const kind = kindOf(name, entry);
+    if (!isSettings(entry) || !isResonance(kind) || !isTrained(entry)) return [name, written];
+    // A preset may align even if the scenario has no such setting.
+    const { alignment = valueAt(findProtocol(kind)!.parameters.alignment, ["default"]) } = entry;
+    if (!isSettings(alignment) || alignment.with === "nobody") return [name, written];
     const { from = takesWords(entry.encoder ?? root.encoder) ? "words" : "recordings" } = alignment;
     const anchors = DEFAULT_ANCHORS.get(from);
     // A map of texts can be good at a residual that is nearly random, so none is rejected.
     const residual = hasWindows(root) ? 1.2 : 2;
-    return { alignment: { from, ...(anchors && { anchors }), residual, probe: "off", ...alignment } };
+    return [name, { ...entry, alignment: { from, ...(anchors && { anchors }), residual, probe: "off", ...alignment } }];
   });
+  root.protocols = Object.fromEntries(entries);
 }
 
 /** Our choices, by the curves in docs/findings/alignment.md. */

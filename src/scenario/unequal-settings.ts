@@ -1,7 +1,9 @@
 /** Records in which settings a scenario's protocols differ, so that a result credits no cause with the effect of another. */
 
 import type { VariantCatalogue } from "../../models/base/parameters.ts";
+import { defaultRoute } from "../../sim/protocol/gossip/settings.ts";
 import { type FreeSettings, scenarioDescription } from "./description.ts";
+import { describeRouteSite } from "./protocol-profile.ts";
 import type { Settings } from "./resolved.ts";
 
 /** By the key of a setting, the sets of protocols that share a value. A protocol to which it does not apply is in none. */
@@ -14,8 +16,8 @@ const PLAIN_FILTER = { scope: "own", smoothing: 0 };
 
 /** The field `unequalSettings` of a result or study; absent if there are none. */
 export function unequalSettingsField(settings: Settings): { readonly unequalSettings?: UnequalSettings } {
-  const { radio, routing, rpl, encoder, audience } = settings;
-  const inherited: FreeSettings = { radio, routing, rpl, encoder, route: audience.who === "sink" ? "tree" : "flood" };
+  const { radio, routing, rpl, encoder } = settings;
+  const inherited: FreeSettings = { radio, routing, rpl, encoder, route: defaultRoute(describeRouteSite(settings)) };
   const kinds = scenarioDescription.protocol.catalogue as VariantCatalogue;
   const protocols = Object.entries(settings.protocols as { [name: string]: FreeSettings }).map(
     ([name, own]): [string, FreeSettings] => [name, { ...own, filter: { ...PLAIN_FILTER, ...(own.filter as object) } }],

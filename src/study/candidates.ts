@@ -1,25 +1,28 @@
-/** Classifies protocol kinds. */
+/** Classifies a study's arms by their protocols' profiles. */
+import type { ProtocolProfile } from "../../sim/protocol/framework/protocol-profile.ts";
+import { profileOf } from "../scenario/protocol-profile.ts";
 import type { Arm } from "./study.ts";
 
+// For the views, which import nothing from `scenario/`.
+export { isResonance, profileOf, usesTcp } from "../scenario/protocol-profile.ts";
+
 /** The two sides of "MQTT or Resonance?". */
-export type ProtocolFamily = "MQTT" | "Resonance";
+export type ProtocolFamily = NonNullable<ProtocolProfile["side"]>;
 
 export type Side = ProtocolFamily | "other";
 
 export function protocolFamily(kind: string): ProtocolFamily | undefined {
-  // A LoRaWAN network server publishes readings by MQTT.
-  if (["mqtt", "mqtt-deadband", "mqtt-sn", "lorawan"].includes(kind)) return "MQTT";
-  return ["resonance", "resonance-por", "resonance-aligned"].includes(kind) ? "Resonance" : undefined;
+  return profileOf(kind).side;
 }
 
 /** Names the events that a protocol kind is evaluated on. */
 export function eventNoun(kind: string): "alarms" | "questions" {
-  return kind === "asking" ? "questions" : "alarms";
+  return profileOf(kind).events === "questions" ? "questions" : "alarms";
 }
 
 /** Whether a kind runs a language model, and so is evaluated by tokens instead of messages and alarms. */
 export function isInference({ kind }: Pick<Arm, "kind">): boolean {
-  return kind === "inference";
+  return profileOf(kind).events === "tokens";
 }
 
 export function sideOf({ kind }: Pick<Arm, "kind">): Side {

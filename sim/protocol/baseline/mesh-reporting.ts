@@ -3,18 +3,25 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatInUnit } from "../../../models/base/durations.ts";
 import { type Codeword, codewordBytes, restoreCodeword } from "../../../models/base/encoder.ts";
+import type { InactiveRules } from "../../../models/base/inactive-rule.ts";
 import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { describe, type Quantity, quantity, type Values, variant } from "../../../models/base/parameters.ts";
 import { US_PER_MIN, US_PER_S } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import type { ProtocolProfile, ProtocolSite, ProtocolUsage } from "../framework/protocol-profile.ts";
 import { timeOfDayUs } from "../framework/timestamp-generator.ts";
 import { floodParameters, heartbeatUs, meshHeartbeats } from "../gossip/settings.ts";
 import { crossedLimitsOf, crossesLimit } from "../semantic-filter/crossings.ts";
 import { exceedsThreshold, type SemanticFilterRule } from "../semantic-filter/semantic-filter.ts";
-import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../semantic-filter/settings.ts";
-import { DELTA_PARAMETER } from "./mqtt/settings.ts";
+import {
+  type FilterSettings,
+  requireEncoder,
+  THRESHOLD_PARAMETER,
+  thresholdNotes,
+} from "../semantic-filter/settings.ts";
+import { DELTA_PARAMETER, NO_READINGS } from "./mqtt/settings.ts";
 import { PeriodicTimer } from "./periodic-timer.ts";
 import { deadbandWork, ReportRule, unitSuffix } from "./report-rule.ts";
 
@@ -124,6 +131,29 @@ export type ReportSetting =
   | {
       [K in "change" | "semantic"]: { readonly kind: K } & Values<Catalogue[K]["parameters"]>;
     }["change" | "semantic"];
+
+/** What these meshes have in common. Each adds its own to the profile. */
+export const MESH_PROFILE: ProtocolProfile = {
+  transport: "own-mesh",
+  filter: { paths: ["report.threshold", "report.delta"], isOptional: true },
+};
+
+/** The part of a definition that follows from `report`. */
+export const meshModel = {
+  route: () => undefined,
+  usage: ({ report }: { readonly report: ReportSetting }): ProtocolUsage => ({
+    encodes: report.kind === "semantic",
+    hasOwnHeartbeat: report.kind === "clock" || report.heartbeat !== undefined,
+  }),
+  inactiveSettings: (
+    _: unknown,
+    site: ProtocolSite,
+  ): InactiveRules<FilterSettings & { readonly report: ReportSetting }> => [
+    [site.hasOnlyTraffic, ["filter"], NO_READINGS],
+    [site.hasOnlyTraffic, ["report.interval"], "the traffic generator times the messages"],
+  ],
+  carriesTraffic: true,
+} as const;
 
 /** Report selection and its cost, shared by all nodes. */
 export interface ReportingPolicy {

@@ -1,11 +1,13 @@
 /** Windows of a signal in the baseline protocols: what a message holds (`of`), when it is due, and the state that a receiver infers. */
 
+import type { InactiveRules } from "../../../models/base/inactive-rule.ts";
 import { choice, describe } from "../../../models/base/parameters.ts";
 import type { SampleEncoder } from "../../../models/base/sample-encoder.ts";
 import { type SignalWindows, stateOfValue, stateValue } from "../../../models/base/signal-windows.ts";
 import type { NodeClassifier, WindowModel, WindowView } from "../../../models/base/window-model.ts";
 import type { Work } from "../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import type { ProtocolSite, ProtocolUsage } from "../framework/protocol-profile.ts";
 import {
   CLASSIFICATION_NOTE,
   FILTER_PARAMETER,
@@ -14,6 +16,7 @@ import {
   smoothingOf,
   THRESHOLD_PARAMETER,
 } from "../semantic-filter/settings.ts";
+import { NO_READINGS } from "./mqtt/settings.ts";
 import type { RepeatSettings } from "./text-repeats.ts";
 
 /** The settings that go with a deadband. */
@@ -38,6 +41,20 @@ export interface DeadbandSettings extends FilterSettings, RepeatSettings {
   readonly delta?: number | undefined;
   readonly of?: WindowMethod | undefined;
 }
+
+/** A node that sends a label or a vector runs the encoder's models. */
+export function deadbandUsage({ of }: DeadbandSettings): ProtocolUsage {
+  return { runsModel: isLabel(of) || of === "vector" };
+}
+
+export function inactiveDeadbandSettings(site: ProtocolSite): InactiveRules<typeof DEADBAND_PARAMETERS> {
+  return [[site.hasOnlyTraffic, ["of", "filter"], NO_READINGS]];
+}
+
+/** For {@link DEADBAND_PARAMETERS}: `label-on-change` has a `margin` where these have `delta`. */
+export const MISPLACED_MARGIN = { margin: "write of: label, and the margin as delta" };
+export const LABELS_OVER_MQTT =
+  "over MQTT or MQTT-SN, write { kind: mqtt-deadband, of: label, delta: 0.8 }, or kind: mqtt-sn";
 
 /** A method's message and rule. */
 interface Description extends Pick<WindowView, "length" | "work" | "describe"> {

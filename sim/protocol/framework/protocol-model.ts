@@ -2,6 +2,7 @@
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
+import type { InactiveRules } from "../../../models/base/inactive-rule.ts";
 import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
 import type { Model, Parameters, Values } from "../../../models/base/parameters.ts";
 import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
@@ -11,6 +12,7 @@ import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Address, Protocol } from "../../host.ts";
 import { type Facts, NETWORK_COUNTERS, WINDOW_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";
+import type { MessageRoute, ProtocolProfile, ProtocolSite, ProtocolUsage, RouteSite } from "./protocol-profile.ts";
 import type { ProtocolTraits } from "./protocol-traits.ts";
 
 /** What all nodes know of the traffic that has destinations (`traffic.to`). */
@@ -137,6 +139,18 @@ export interface InferenceWorkload {
 
 /** A protocol definition: settings schema, factory and descriptions. */
 export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolContext, Protocol> {
+  readonly profile: ProtocolProfile;
+  /**
+   * How its messages travel; `undefined` if they use neither the network's routes nor a flood.
+   * @param values those that are valid, since the loader asks before it has checked them all
+   */
+  route(values: NoInfer<Partial<Values<G>>>, site: RouteSite): MessageRoute | undefined;
+  /** Which of the scenario's shared settings it uses. */
+  usage?(values: NoInfer<Values<G>>): ProtocolUsage;
+  /** Which of its own settings have no effect, so that the user is warned and a search skips them. */
+  inactiveSettings?(values: NoInfer<Values<G>>, site: ProtocolSite): NoInfer<InactiveRules<G>>;
+  /** By key, hints for settings that are natural to write here, but belong elsewhere. */
+  readonly misplacedKeys?: { readonly [key: string]: string };
   /** Explanatory notes for the results ("θ = 0.35 is 21 Hz here"). */
   notes(values: Values<G>, context: ProtocolContext): string[];
   /** Warnings about surprising effects of the settings, shown before the run and with the results. */

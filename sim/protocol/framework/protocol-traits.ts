@@ -25,8 +25,6 @@ export interface ProtocolTraits {
   readonly awaitsReplies?: boolean;
   /** The anchors that alignment transmits, and a much smaller number that would do, if there is one. */
   readonly sentAnchors?: { readonly count: number; readonly advised?: number; readonly isToGateway: boolean };
-  /** The length of a typical update, where the protocol states no `messageBytes` by which a radio may refuse it. */
-  readonly updateBytes?: number;
   /** The frames of a typical flooded update, if they are several, and its frames without a V-Frame. */
   readonly floodFrames?: { readonly frames: number; readonly unframed: number };
   readonly alignmentMemory?: AlignmentMemory;

@@ -1,5 +1,6 @@
 /** Settings of gossip and of the route, with their checks and notes. */
 
+import type { InactiveRules } from "../../../models/base/inactive-rule.ts";
 import {
   choice,
   describe,
@@ -13,10 +14,12 @@ import {
 } from "../../../models/base/parameters.ts";
 import type { Protocol, ProtocolNeeds } from "../../host.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import type { MessageRoute, ProtocolSite, RouteSite } from "../framework/protocol-profile.ts";
 import type { ProtocolTraits } from "../framework/protocol-traits.ts";
 import { defaultHeartbeatUs } from "../semantic-filter/report-rate-limit.ts";
 import { isControl } from "./plumtree.ts";
 import type { Message, MessageCodec } from "./relay.ts";
+import { TREE_HOPS_MAX } from "./tree-route.ts";
 
 const BACKOFFS = { values: [0.03, 0.1, 0.3, 1, 3, 10], times: "latency" } as const;
 
@@ -261,13 +264,45 @@ export const ROUTE_PARAMETER = choice(["tree", "flood"], {
 
 type RouteSetting = Value<typeof ROUTE_PARAMETER>;
 
+/** The route where none is written: a tree if the gateway is the only subscriber. */
+export function defaultRoute(site: Pick<RouteSite, "audience" | "gateways" | "hasDestinations">): Route {
+  return site.audience === "sink" && !(site.hasDestinations && site.gateways === 0) ? "tree" : "flood";
+}
+
+/** The `route` of the protocols with this setting. On a tree, messages with destinations are IP datagrams. */
+export function relayedRoute({ route }: { readonly route?: RouteSetting }, site: RouteSite): MessageRoute {
+  if ((route ?? defaultRoute(site)) === "flood") return "flood";
+  return site.hasDestinations ? "ip" : "tree";
+}
+
+/** The rules of {@link floodParameters}. */
+export function inactiveFloodSettings(
+  settings: Settings & { readonly route?: RouteSetting },
+  site: ProtocolSite,
+): InactiveRules<Settings> {
+  return [
+    [
+      relayedRoute(settings, site) !== "flood",
+      ["ttl", "forward", "jitter"],
+      `a tree route forwards at once, over up to ${TREE_HOPS_MAX} hops; to flood messages, write route: flood`,
+    ],
+    [settings.forward.kind === "counter", ["jitter"], "forward.backoff replaces it"],
+  ];
+}
+
 /**
- * Resolves the route; the default is a tree if the gateway is the only subscriber.
+ * Resolves the route.
  * @throws ProtocolSettingError for a tree with other subscribers or no gateway
  */
 export function resolveRoute(route: RouteSetting, context: ProtocolContext): Route {
+  const { audience, addressed, gateways = 1 } = context;
   const chosen =
-    route ?? (context.audience === "sink" && !(context.addressed && context.gateways === 0) ? "tree" : "flood");
+    route ??
+    defaultRoute({
+      audience: audience === "sink" ? "sink" : "some",
+      gateways,
+      hasDestinations: addressed !== undefined,
+    });
   if (chosen === "tree" && context.audience !== "sink") {
     throw new ProtocolSettingError(
       "a tree reaches only the gateway",

@@ -6,6 +6,7 @@ import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { absenceOf } from "../../run/metrics/metric-columns.ts";
 import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result/result.ts";
+import { sendsBy } from "../../scenario/protocol-profile.ts";
 import { messageMetric } from "../../study/estimate.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { titleOrKey } from "../../views/protocols/arm-names.ts";
@@ -13,15 +14,18 @@ import { columnFor, NEVER, NOT_REACHED } from "../../views/protocols/metric-colu
 import { metricGroups } from "../../views/run/comparison.ts";
 import type { NumberRow } from "../../views/run/row-builder.ts";
 
-/** Reference protocols for ratios, in order of preference; otherwise the first. */
-const PREFERRED_REFERENCES = ["mqtt", "send-all"];
+/** The reference for ratios sends every sample over one of these, in order of preference; otherwise it is the first protocol. */
+const REFERENCE_TRANSPORTS = ["tcp", "relayed"] as const;
 /** A smaller Poisson count has a relative standard deviation above 10 %. */
 const MIN_EVENTS_FOR_RATIO = 100;
 
 /** Labels and units are those of the other tables, but counts are exact and other numbers have four digits. */
 export function metricsTable(result: RunResult): Table {
   const names = Object.keys(result.protocols);
-  const reference = PREFERRED_REFERENCES.map((name) => names.indexOf(name)).find((index) => index >= 0) ?? 0;
+  const candidates = REFERENCE_TRANSPORTS.map((transport) =>
+    names.findIndex((name) => sendsBy(result.protocols[name].kind, transport, "none")),
+  );
+  const reference = candidates.find((index) => index >= 0) ?? 0;
   const messages = messageMetric(runAsStudy(result).arms);
   const withRatios = <T>(values: readonly T[], ratioAt: (index: number) => T) =>
     values.flatMap((value, i) => (i === reference ? [value] : [value, ratioAt(i)]));

@@ -2,11 +2,14 @@
  * Turns simulated frames into packets that Wireshark reads. Headers are built only from what was simulated. A packet is truncated where its
  * content ends and only a length remains, and a comment says so.
  */
+
 import { concatBytes, NO_BYTES } from "../../../models/base/bytes.ts";
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import { ALL_NODES, NEXT_HEADER } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
 import { decompress, headerLengths, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
+import { LORAWAN_SYNC_WORD } from "../../../sim/protocol/baseline/lorawan/lorawan.ts";
 import type { Encapsulation, FrameEvent, ReceptionEvent } from "../../run/phases/observers.ts";
+import { profileOf } from "../../scenario/protocol-profile.ts";
 import type { PacketBytes } from "./pcapng.ts";
 import { plainPayload, type StandIn } from "./stand-ins.ts";
 
@@ -102,13 +105,7 @@ const wpan: Encoder = (frame, standIn, { rssiDbm }) => {
 
 // LoRaTap version 0 (eriknl/LoRaTap; alpov/LoRaTap for the value that means "not available").
 
-const LORATAP = { bytes: 15, stepHz: 125_000, floorDbm: -139, noRssi: 255, lorawanSyncWord: 0x34 } as const;
-
-/** By kind of protocol (meshtastic/firmware, RadioLibInterface.h; MeshCore, CustomSX1262.h: RadioLib's private sync word). */
-const MESH_SYNC_WORDS = new Map([
-  ["meshtastic", 0x2b],
-  ["meshcore", 0x12],
-]);
+const LORATAP = { bytes: 15, stepHz: 125_000, floorDbm: -139, noRssi: 255 } as const;
 
 const loraTap: Encoder = (frame, standIn, { rssiDbm, snrDb = 0 }, protocolKind) => {
   const { frequencyHz, bandwidthHz, spreadingFactor, syncWord } = frame.lora!;
@@ -122,7 +119,7 @@ const loraTap: Encoder = (frame, standIn, { rssiDbm, snrDb = 0 }, protocolKind) 
     ...[Number.isInteger(steps) ? steps : 0, spreadingFactor],
     ...[rssi, LORATAP.noRssi, LORATAP.noRssi, snrQuarters].map(Math.round),
     // The built-in MAC simulates no sync word, but Wireshark chooses the next dissector by it.
-    syncWord ?? (payloadFormat === "lorawan" ? LORATAP.lorawanSyncWord : (MESH_SYNC_WORDS.get(protocolKind) ?? 0)),
+    syncWord ?? (payloadFormat === "lorawan" ? LORAWAN_SYNC_WORD : (profileOf(protocolKind).loraSyncWord ?? 0)),
   ];
   const isSecured = frame.securityBytes > 0;
   const packet = packetOf(

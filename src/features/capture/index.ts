@@ -13,7 +13,7 @@ import { InputError } from "../../run/input-error.ts";
 import { observing } from "../../run/phases/observers.ts";
 import type { BuiltProtocol } from "../../run/plan/built-protocol.ts";
 import { CAPTURE_INDEX_FILE, DISSECTOR_FILE } from "../../run/store/result-folder.ts";
-import { protocolFamilies } from "../../scenario/built-in-catalogues.ts";
+import { profileOf } from "../../scenario/protocol-profile.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { type CaptureSelection, CaptureWriter } from "./capture-writer.ts";
 
@@ -73,18 +73,17 @@ function checkSelection({ nodes: selected = [], fromUs = 0 }: CaptureSelection, 
   if (fromUs >= durationUs) throw new InputError("--pcap-from must be before the end of the run.");
 }
 
-/** Wireshark's dissector for the datagrams of a kind of protocol. All kinds use the same ports. */
-const UDP_DISSECTORS: { readonly [kind: string]: string } = { coap: "coap", "mqtt-sn": "mqttsn" };
-
 /** The options beside the file and the Lua dissector. */
 function decodingOptions({ kind, protocol }: BuiltProtocol, usesTls: boolean): readonly string[] {
   if (protocol.drivesRadio || protocol.usesPhy) return [];
   const ip = ["-o", "6lowpan.context0:2001:db8::/64", "-d", "loratap.syncword==0,resonance_link"];
   // A truncated TLS record cannot be distinguished from padding.
   if (!usesTls) ip.push("-d", "wpan.panid==0-65534,resonance_link");
-  const udp = Object.hasOwn(protocolFamilies.resonance, kind) ? "resonance" : (UDP_DISSECTORS[kind] ?? "data");
+  // All kinds use the same ports.
+  const { dissector = "data", transport } = profileOf(kind);
   // Wireshark takes a forwarded segment for a retransmission, and would not decode it.
-  if (protocol.streamPort !== undefined || kind === "program") ip.push("-o", "tcp.analyze_sequence_numbers:FALSE");
-  if (protocol.streamPort === undefined) return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${udp}`];
+  if (protocol.streamPort !== undefined || transport === "sockets") ip.push("-o", "tcp.analyze_sequence_numbers:FALSE");
+  if (protocol.streamPort === undefined)
+    return [...ip, "-d", `udp.port==${UDP_PORT_BASE}-${SERVICE_PORT},${dissector}`];
   return [...ip, "-d", `tcp.port==${protocol.streamPort},${usesTls ? "tls" : "mqtt"}`];
 }

@@ -8,6 +8,7 @@ import { referenceCurves, referenceValues } from "../../run/result/reference-val
 import { findSharedSettings } from "../../run/result/stated-settings.ts";
 import { VERSION } from "../../run/version.ts";
 import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
+import { profileOf } from "../../scenario/protocol-profile.ts";
 import { titlesField } from "../../scenario/protocol-titles.ts";
 import type { DerivedSetting } from "../../scenario/resolved.ts";
 import { derivedOverrides } from "../../scenario/sweep/format-value.ts";
@@ -144,8 +145,12 @@ function formatSweepCommand({ file, text, seed, set, flip, only }: HeaderSource[
   );
 }
 
-/** Maps each report-on-change kind to its counterpart that sends every reading. */
-const UNSUPPRESSED_KINDS: { readonly [kind: string]: string } = { "mqtt-deadband": "mqtt", deadband: "send-all" };
+/** Two kinds are alike if they share their transport, and one always has a deadband where the other has no filter. */
+function withoutDeadband(kind: string): object {
+  const { transport, filter } = profileOf(kind);
+  const hasCounterpart = transport !== undefined && (!filter || (filter.rule === "deadband" && !filter.isOptional));
+  return hasCounterpart ? { transport } : { kind };
+}
 
 type Protocols = { readonly [name: string]: { readonly kind: string } };
 
@@ -156,7 +161,7 @@ type Protocols = { readonly [name: string]: { readonly kind: string } };
 export function findSuppressionPairs(protocols: Protocols): readonly SilencePair[] {
   const all = Object.entries(protocols).map(([name, settings]) => {
     const { kind, delta, ...others } = settings as { readonly kind: string; readonly delta?: number };
-    const rest = canonicalJson({ ...others, kind: UNSUPPRESSED_KINDS[kind] ?? kind });
+    const rest = canonicalJson({ ...others, kind: withoutDeadband(kind) });
     return { name, hasDeadband: delta !== undefined, rest };
   });
   return all.flatMap((plain) =>

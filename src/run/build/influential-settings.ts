@@ -7,7 +7,9 @@ import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { FEWER_FRAMES, type InfluentialSetting } from "../../../sim/radio/radio-advice.ts";
 import type { RawRadioSettings } from "../../../sim/radio/radio-site.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
+
 import { type FoundSetting, findSetting } from "../../scenario/find-setting.ts";
+import { findProtocol, usesTcp } from "../../scenario/protocol-profile.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 
@@ -96,7 +98,7 @@ interface Readable {
  */
 function connectedProtocols({ audience, protocols }: Readable, carriesStreams: boolean): ProtocolsByName {
   const who = typeof audience === "object" && audience !== null && "who" in audience ? audience.who : audience;
-  const isBehindGateway = (kind: string) => !carriesStreams && (kind === "mqtt" || kind === "mqtt-deadband");
+  const isBehindGateway = (kind: string) => !carriesStreams && usesTcp(kind);
   return Object.fromEntries(
     Object.entries(protocols).filter(([, { kind, qos }]) => !isBehindGateway(kind) && (qos !== -1 || who !== "sink")),
   );
@@ -106,7 +108,7 @@ function connectedProtocols({ audience, protocols }: Readable, carriesStreams: b
 function describeKeepAlives(entries: ProtocolsByName): readonly string[] {
   const namesByValue = new Map<string, string[]>();
   for (const [name, entry] of Object.entries(entries)) {
-    const { parameters } = scenarioDescription.protocol.catalogue[entry.kind as "mqtt"];
+    const { parameters } = findProtocol(entry.kind)!;
     const keepAlive = findSetting(["keepAlive"], parameters, entry);
     if (keepAlive === undefined) continue;
     const value = formatValue(keepAlive);

@@ -34,6 +34,7 @@ import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { ADDONS } from "../../addons/assembled.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
 import { findCustomKind, findRules, redefines } from "../../scenario/custom-kinds.ts";
+import { formsMesh, profileOf, setsFilter } from "../../scenario/protocol-profile.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError, withSetupErrors } from "../base/setup-error.ts";
 import { diagnoseBeforeRun } from "../checks/before-run.ts";
@@ -53,10 +54,9 @@ import { describeMachines } from "../plan/machines.ts";
 import { planRouting } from "../plan/network-plan.ts";
 import { buildProtocolWorld, type ProtocolWorld } from "../plan/protocol-world.ts";
 import { findTextCosts, MEAN_TEXT_COST_NOTE } from "../plan/text-cost.ts";
-import { findFilter } from "../result/stated-settings.ts";
 import { unusedRoleWarnings } from "../site/stated-roles.ts";
 
-type ProtocolSettings = Pick<Settings, "protocols" | "encoder" | "outOfRange">;
+type ProtocolSettings = Pick<Settings, "protocols" | "encoder" | "outOfRange" | "oversizedMessages">;
 type ProtocolEntry = Settings["protocols"][string];
 /** The notes and warnings on one topic. */
 type Remarks = Pick<BuiltProtocol, "notes" | "diagnostics">;
@@ -71,7 +71,7 @@ export function buildProtocol(built: BuiltWorld, name: string, settings: Protoco
   checkCarriesMessages(name, settings.protocols[name], built.context);
   const setup = prepareProtocol(built, name, settings);
   const layers = buildLayers(setup);
-  const own = fitToNetwork(setup, layers);
+  const own = fitToNetwork(setup, layers, settings.oversizedMessages === "simulate");
   const { entry, model, context, encoder, nodes, acceleratorOn } = setup;
   const { protocol } = layers;
   const encoderUse = findEncoderUse(setup, layers);
@@ -112,12 +112,12 @@ export function buildProtocol(built: BuiltWorld, name: string, settings: Protoco
     ],
     diagnoses,
     traits,
-    phase: entry.kind === "por" ? entry : writtenPhase(entry),
+    phase: model.profile.isPhaseLock ? (entry as PhaseSettings) : writtenPhase(entry),
     heartbeats: layers.heartbeats,
     answers: model.answers?.(entry as never),
     encoder: encoderUse.usedEncoder,
     equalDeadband: onLog.equalDeadband,
-    filtersCrossings: selectsReadings(entry, setup.isCustom) && !context.reportTimes?.sendsCrossings,
+    filtersCrossings: selectsReadings(entry) && !context.reportTimes?.sendsCrossings,
     encoderOfNode: encoderUse.isDealt ? nodes.map((node) => encoder!.indexOf!(node.name)) : undefined,
     changes: [],
   };
@@ -166,10 +166,11 @@ interface ProtocolSetup extends OfferedEncoder {
 function prepareProtocol(built: BuiltWorld, name: string, settings: ProtocolSettings): ProtocolSetup {
   const entry = settings.protocols[name];
   const model = builtInCatalogues.protocols[entry.kind];
-  const customKind = findCustomKind("protocol", entry.kind);
-  const isCustom = customKind !== undefined;
+  const isCustom = profileOf(entry.kind).isUserCode === true;
   const offered = buildEncoder(built, name, settings, isCustom);
-  const accelerator = redefines(customKind?.model, "accelerator") ? undefined : entry.accelerator;
+  const accelerator = redefines(findCustomKind("protocol", entry.kind)?.model, "accelerator")
+    ? undefined
+    : entry.accelerator;
   // The settings were decoded with this kind's description.
   const acceleratorOn: EquippedProtocol["acceleratorOn"] =
     accelerator && ((board) => acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }));
@@ -234,15 +235,15 @@ function buildLayers({ built, name, entry, model, isCustom, context, encoder, no
   }));
   const smoothing = isCustom ? 0 : smoothingOf(entry as FilterSettings);
   const phase = Object.hasOwn(model.parameters, "phase") ? undefined : writtenPhase(entry);
-  if (phase !== undefined && entry.kind === "por")
+  if (phase !== undefined && model.profile.isPhaseLock)
     throw new SetupError(
       ["protocols", name, "phase"],
       "phase",
-      "nothing: por is phase locking",
+      `nothing: ${entry.kind} is phase locking`,
       "move its settings up a level",
     );
   const layered = withSetupErrors(["protocols", name], () => {
-    const checking = selectsReadings(entry, isCustom) ? withCrossingWork(unsmoothed, context) : unsmoothed;
+    const checking = selectsReadings(entry) ? withCrossingWork(unsmoothed, context) : unsmoothed;
     const smoothed = withSmoothing(checking, smoothing, context);
     return phase === undefined ? smoothed : addPhaseLock(smoothed, phase, context);
   });
@@ -252,8 +253,8 @@ function buildLayers({ built, name, entry, model, isCustom, context, encoder, no
 }
 
 /** Whether a built-in protocol sends only some readings: by a filter, or by a mesh's report interval. */
-function selectsReadings(entry: ProtocolEntry, isCustom: boolean): boolean {
-  return !isCustom && ("report" in entry || findFilter(entry, undefined) !== undefined);
+function selectsReadings(entry: ProtocolEntry): boolean {
+  return !profileOf(entry.kind).isUserCode && (formsMesh(entry.kind) || setsFilter(entry));
 }
 
 function writtenPhase({ phase }: ProtocolEntry): PhaseSettings | undefined {
@@ -267,6 +268,7 @@ function writtenPhase({ phase }: ProtocolEntry): PhaseSettings | undefined {
 function fitToNetwork(
   { built, name, isCustom, nodes }: ProtocolSetup,
   { protocol, unsmoothed }: ProtocolLayers,
+  allowsOversized: boolean,
 ): ProtocolWorld {
   const spec = built.world;
   withSetupErrors(["radio"], () => findRadio(spec.medium.kind)?.checkProtocol?.(spec.medium, protocol));
@@ -274,7 +276,7 @@ function fitToNetwork(
   checkOwnMac(name, protocol, spec);
   // A user's protocol may reach its destinations in a way of its own, so it gets a warning instead.
   if (built.context.addressed && !isCustom) checkDownlinks(name, buildProtocolWorld(built, protocol), built);
-  checkMessagesFit(name, protocol, built);
+  checkMessagesFit(name, protocol, built, allowsOversized);
   const own = buildProtocolWorld(built, protocol);
   withSetupErrors([], () => (unsmoothed as GuestLimits).checkWorld?.(own.world));
   return own;
@@ -309,7 +311,7 @@ function sendsRawWindows({ entry, model, context }: ProtocolSetup): boolean {
   return (
     context.signal !== undefined &&
     "of" in model.parameters &&
-    entry.kind !== "label-on-change" &&
+    model.profile.filter?.rule !== "label" &&
     ((entry as DeadbandSettings).of ?? "channels") === "channels"
   );
 }
@@ -457,7 +459,7 @@ function dealEncoders(encoder: Encoder, nodes: readonly NodeSpec[]): Encoder {
 function undrivenRadioNotes(kind: string, radio: string) {
   if (radio === "links" || findRadio(radio)?.isDrivable) return [];
   const effect = `frames go through the MAC of ${radio}, with its channel access and the link and network headers.`;
-  if (findCustomKind("protocol", kind) === undefined) return [{ notes: [`Its ${effect}`], diagnostics: [] }];
+  if (!profileOf(kind).isUserCode) return [{ notes: [`Its ${effect}`], diagnostics: [] }];
   const remedy = "For a MAC of your own on IEEE 802.15.4 or LoRa, declare usesPhy and use host.phy.";
   return [
     {
@@ -502,10 +504,11 @@ function checkCarriesSamples(name: string, kind: string, symbols: SampleSymbols)
 /** @throws SetupError if the protocol would send only some of the generated messages */
 function checkCarriesTraffic(name: string, entry: ProtocolEntry): void {
   const { protocols } = builtInCatalogues;
-  const isCustom = findCustomKind("protocol", entry.kind) !== undefined;
   const { delta, only, report } = entry as { delta?: unknown; only?: unknown; report?: { kind: string } };
   const filters = { delta, only, report: report?.kind === "clock" ? undefined : report };
-  const filter = isCustom ? undefined : Object.entries(filters).find(([, value]) => value !== undefined)?.[0];
+  const filter = profileOf(entry.kind).isUserCode
+    ? undefined
+    : Object.entries(filters).find(([, value]) => value !== undefined)?.[0];
   const isCapable = protocols[entry.kind].carriesTraffic === true;
   if (isCapable && filter === undefined) return;
   const capable = Object.entries(protocols).flatMap(([kind, model]) => (model.carriesTraffic ? [kind] : []));

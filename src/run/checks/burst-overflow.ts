@@ -3,6 +3,7 @@
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { buildRoutes } from "../../../sim/net/routes.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import { usesBroker } from "../../scenario/protocol-profile.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { BuiltProtocol } from "../plan/built-protocol.ts";
 import type { BuiltWorld } from "../plan/built-world.ts";
@@ -26,8 +27,8 @@ export function burstOverflowWarnings(
 ): readonly Diagnostic[] {
   const { addressed, datagramFrames } = built.context;
   if (addressed === undefined || !protocol.usesDatagrams || !built.medium.takesTime) return [];
-  const entry = settings.protocols[name];
-  const isBrokered = entry.kind === "mqtt-sn";
+  const entry: { readonly kind: string; readonly qos?: number; readonly sleep?: unknown } = settings.protocols[name];
+  const isBrokered = usesBroker(entry.kind);
   if (isBrokered ? entry.qos === 1 : protocol.messageBytesOf === undefined) return [];
   const own = buildProtocolWorld(built, protocol);
   const { nodes, medium } = own.world;

@@ -1,14 +1,16 @@
-/** Rules that say which settings have no effect beside which others. */
+/** Says which settings have no effect beside which others. A protocol's and a radio's own rules stand in their models. */
 
-import { isLabel } from "../../../sim/protocol/baseline/window-codec.ts";
-import { TREE_HOPS_MAX } from "../../../sim/protocol/gossip/tree-route.ts";
-import { EXCHANGE_KEYS } from "../../../sim/protocol/resonance/alignment/settings.ts";
+import type { InactiveRule } from "../../../models/base/inactive-rule.ts";
+import type {
+  MessageRoute,
+  ProtocolProfile,
+  ProtocolSite,
+  ProtocolUsage,
+} from "../../../sim/protocol/framework/protocol-profile.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
-import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
-import { findCustomKind } from "../../scenario/custom-kinds.ts";
 import { surveySources } from "../../scenario/describe-traffic.ts";
 import { sharesEncoder } from "../../scenario/own-dimensions.ts";
+import { describeRouteSite, findProtocol, profileOf, setsFilter } from "../../scenario/protocol-profile.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { hasReceivers } from "../../scenario/trained-encoders.ts";
 import { clockRules } from "../site/accelerator-choices.ts";
@@ -23,87 +25,88 @@ export interface InactiveSetting {
   readonly reason: string;
 }
 
-/** A protocol's settings, of any kind. */
-interface AnyProtocolSettings {
-  readonly kind: string;
-  readonly report?: { readonly kind: string; readonly heartbeat?: unknown };
-  readonly encoder?: { readonly kind: string };
-  readonly alignment?: { readonly with?: string; readonly preloaded?: boolean; readonly replaced?: number | "never" };
-  readonly forward?: { readonly kind: string };
-  readonly [name: string]: unknown;
+/** A protocol of the scenario, with what it states about its settings. */
+interface Row extends ProtocolUsage {
+  readonly name: string;
+  readonly entry: ProtocolEntry;
+  readonly profile: ProtocolProfile;
+  readonly site: ProtocolSite;
+  /** `undefined` for a user's code, which is assumed to use every shared setting. */
+  readonly route: MessageRoute | undefined;
+  readonly ownRules: readonly InactiveRule[];
 }
+
+type ProtocolEntry = Settings["protocols"][string];
 
 /** Lists the settings that these settings make inactive, whether or not the scenario has them. */
 export function findInactiveSettings(settings: Settings): InactiveSetting[] {
-  const entries = Object.entries(settings.protocols) as [string, AnyProtocolSettings][];
-  const protocols = entries.map(([, entry]) => entry);
+  const rows = Object.entries(settings.protocols).map(([name, entry]) => describeRow(name, entry, settings));
   const apply = (prefix: string, rules: readonly InactiveRule[]) =>
     rules.flatMap(([applies, paths, reason]) =>
       applies ? paths.map((path) => ({ path: prefix + path, reason })) : [],
     );
   return [
-    ...apply("", sharedRules(settings, protocols)),
+    ...apply("", sharedRules(settings, rows)),
     ...apply("", topologyRules(settings)),
     ...apply("", clockRules(settings)),
-    ...apply("radio.", radioRules(settings, protocols)),
-    ...entries.flatMap(([name, entry]) => apply(`protocols.${name}.`, protocolRules(entry, settings))),
+    ...apply("radio.", radioRules(settings, rows)),
+    ...rows.flatMap((row) => apply(`protocols.${row.name}.`, protocolRules(row))),
   ];
 }
 
-// A user's protocol is assumed to use every shared setting.
+function describeRow(name: string, entry: ProtocolEntry, settings: Settings): Row {
+  const profile = profileOf(entry.kind);
+  const site = describeSite(entry, settings);
+  if (profile.isUserCode) return { name, entry, profile, site, route: undefined, ownRules: [], encodes: true };
+  const model = findProtocol(entry.kind)!;
+  // The settings were decoded with this kind's description.
+  const values = entry as never;
+  const ownRules = model.inactiveSettings?.(values, site) ?? [];
+  return { name, entry, profile, site, route: model.route(values, site), ownRules, ...model.usage?.(values) };
+}
 
-const isCustom = ({ kind }: AnyProtocolSettings) =>
-  findCustomKind("protocol", kind) !== undefined || !Object.hasOwn(builtInCatalogues.protocols, kind);
-const isMqtt = ({ kind }: AnyProtocolSettings) => kind === "mqtt" || kind === "mqtt-deadband";
-const isMeshFirmware = ({ kind }: AnyProtocolSettings) => ["meshtastic", "meshcore", "bluetooth-mesh"].includes(kind);
-/** Whether a protocol is Resonance, or one of its presets. */
-export const isFilteredByMeaning = ({ kind }: Pick<AnyProtocolSettings, "kind">): boolean =>
-  kind.startsWith("resonance");
-const usesLorawan = (protocol: AnyProtocolSettings, { radio }: Settings) =>
-  protocol.kind === "lorawan" || (isMqtt(protocol) && findRadio(radio.kind)?.server !== undefined);
-const drivesRadio = (protocol: AnyProtocolSettings, settings: Settings) =>
-  isMeshFirmware(protocol) || usesLorawan(protocol, settings);
-const encodes = (protocol: AnyProtocolSettings) =>
-  isCustom(protocol) ||
-  isFilteredByMeaning(protocol) ||
-  protocol.kind === "asking" ||
-  protocol.report?.kind === "semantic";
+function describeSite(entry: ProtocolEntry, settings: Settings): ProtocolSite {
+  const { radio, sensor, nodes, lifetime, duration } = settings;
+  const encoder = entry.encoder ?? settings.encoder;
+  const { hasOnlyTraffic, hasOnlyDestinations, hasDownlinks } = surveySources(settings);
+  return {
+    ...describeRouteSite(settings),
+    hasOnlyTraffic,
+    hasOnlyDestinations,
+    hasDownlinks,
+    hasQuantities: String(sensor.kind) === "quantities",
+    hasWindows: hasReceivers(encoder),
+    hasEncoderList: encoder?.kind === "list",
+    hasNetworkServer: findRadio(radio.kind)?.server !== undefined,
+    forgetsConnections: "sleep" in radio && radio.sleep === "deep" && nodes.mains === undefined,
+    endUs: lifetime?.kind === "followed" ? Number.POSITIVE_INFINITY : (duration ?? Number.POSITIVE_INFINITY),
+  };
+}
+
+const usesLorawan = ({ profile, site }: Row) =>
+  profile.transport === "lorawan" || (profile.usesNetworkServer === true && site.hasNetworkServer);
+const drivesRadio = (row: Row) => row.profile.transport === "own-mesh" || usesLorawan(row);
+const usesTcp = (row: Row) => row.profile.isUserCode || (row.profile.transport === "tcp" && !usesLorawan(row));
 /** With windows of a signal, every protocol's receivers use the trained encoder's models. */
-const usesEncoder = (protocol: AnyProtocolSettings, { encoder }: Settings) =>
-  encodes(protocol) || hasReceivers(protocol.encoder ?? encoder);
-const runsNetwork = ({ kind, of }: AnyProtocolSettings) => kind === "label-on-change" || isLabel(of) || of === "vector";
-const usesAccelerator = (protocol: AnyProtocolSettings) =>
-  isCustom(protocol) ||
-  ((encodes(protocol) || runsNetwork(protocol) || protocol.kind === "inference") && protocol.accelerator === undefined);
-const reportsChanges = (protocol: AnyProtocolSettings) =>
-  isCustom(protocol) ||
-  isFilteredByMeaning(protocol) ||
-  protocol.kind === "prediction" ||
-  (protocol.delta ?? protocol.margin) !== undefined;
-const usesTree = ({ route }: AnyProtocolSettings, { audience, nodes }: Settings) =>
-  route === undefined ? audience.who === "sink" && nodes.gateways > 0 : route === "tree";
-const hasOwnHeartbeat = ({ heartbeat, report }: AnyProtocolSettings) =>
-  report?.kind === "clock" || (heartbeat ?? report?.heartbeat) !== undefined;
+const usesEncoder = ({ encodes, site }: Row) => encodes || site.hasWindows;
+const usesAccelerator = ({ profile, entry, encodes, runsModel }: Row) =>
+  profile.isUserCode || ((encodes || runsModel) && entry.accelerator === undefined);
+/** A mesh keeps the timing of its firmware. */
+const reportsChanges = ({ profile, entry }: Row) =>
+  profile.isUserCode || (profile.transport !== "own-mesh" && setsFilter(entry));
 
-function sharedRules(settings: Settings, protocols: readonly AnyProtocolSettings[]): InactiveRule[] {
+function sharedRules(settings: Settings, rows: readonly Row[]): InactiveRule[] {
   const { radio, nodes, security, routing, channel } = settings;
-  const bypassesIp =
-    findRadio(radio.kind)?.isDrivable === true && protocols.every((protocol) => drivesRadio(protocol, settings));
+  const bypassesIp = findRadio(radio.kind)?.isDrivable === true && rows.every(drivesRadio);
   return [
     [
-      !protocols.some(
-        (protocol) => usesEncoder(protocol, settings) && sharesEncoder(protocol.encoder, settings.encoder),
-      ),
+      !rows.some((row) => usesEncoder(row) && sharesEncoder(row.entry.encoder, settings.encoder)),
       ["encoder"],
       "no protocol encodes its samples with it",
     ],
+    [!rows.some(usesTcp), ["nodes.segmentSize"], "no protocol uses TCP over 6LoWPAN"],
     [
-      !protocols.some((protocol) => isCustom(protocol) || (isMqtt(protocol) && !usesLorawan(protocol, settings))),
-      ["nodes.segmentSize"],
-      "no protocol uses TCP over 6LoWPAN",
-    ],
-    [
-      nodes.accelerator.kind !== "cpu" && !protocols.some(usesAccelerator),
+      nodes.accelerator.kind !== "cpu" && !rows.some(usesAccelerator),
       ["nodes.accelerator"],
       "no protocol runs an encoder or a model on it; only its sleep current, if any, is counted",
     ],
@@ -124,17 +127,21 @@ function sharedRules(settings: Settings, protocols: readonly AnyProtocolSettings
     ],
     [routing !== "rpl", ["rpl"], "routes are static; set routing: rpl"],
     [
-      !protocols.some(reportsChanges),
+      !rows.some(reportsChanges),
       ["reporting.apart"],
       "these protocols send every sample, or keep the timing of their firmware",
     ],
     [
-      surveySources(settings).hasOnlyDestinations && protocols.every(({ kind }) => kind === "send-all"),
+      rows.every(({ profile, site }) => site.hasOnlyDestinations && profile.transport === "relayed"),
       ["reporting.silence"],
       "messages with destinations (traffic.to) are never repeated",
     ],
     [!hasLevelAlarm(settings.audience), ["reporting.crossings"], "no alarm has a limit on a level (audience.alarm)"],
-    [protocols.every(hasOwnHeartbeat), ["reporting.silence"], "each protocol has its own heartbeat or report interval"],
+    [
+      rows.every((row) => row.hasOwnHeartbeat),
+      ["reporting.silence"],
+      "each protocol has its own heartbeat or report interval",
+    ],
   ];
 }
 
@@ -166,139 +173,38 @@ function topologyRules({ topology, radio, nodes, channel }: Settings): InactiveR
   ];
 }
 
-function radioRules(settings: Settings, protocols: readonly AnyProtocolSettings[]): readonly InactiveRule[] {
+function radioRules(settings: Settings, rows: readonly Row[]): readonly InactiveRule[] {
   const { radio, routing, security } = settings;
-  const serverUsers = protocols.filter((protocol) => usesLorawan(protocol, settings)).length;
-  const areAll = (test: (protocol: AnyProtocolSettings) => boolean) => routing === "known" && protocols.every(test);
-  const isRouted = (protocol: AnyProtocolSettings) =>
-    !isCustom(protocol) &&
-    "forward" in protocol &&
-    usesTree(protocol, settings) &&
-    surveySources(settings).hasDestinations;
-  const isIp = (protocol: AnyProtocolSettings) =>
-    isMqtt(protocol) || protocol.kind === "mqtt-sn" || protocol.kind === "coap" || isRouted(protocol);
-  const isRelayed = (protocol: AnyProtocolSettings) =>
-    !isCustom(protocol) && "forward" in protocol && !isRouted(protocol);
-  const isOnTree = (protocol: AnyProtocolSettings) => isRelayed(protocol) && usesTree(protocol, settings);
-  const keepsToRoutes = (protocol: AnyProtocolSettings) =>
-    isIp(protocol) || (isOnTree(protocol) && protocol.alignment?.with !== "neighbour");
-  const floods = (protocol: AnyProtocolSettings) => isRelayed(protocol) && !isOnTree(protocol);
-  const sendsAnchors = ({ alignment }: AnyProtocolSettings) =>
-    alignment?.with !== undefined && alignment.with !== "nobody" && alignment.preloaded !== true;
-  const onlyBroadcasts = (protocol: AnyProtocolSettings) => floods(protocol) && !sendsAnchors(protocol);
-  const hasOnlyUplinks = settings.audience.who === "sink" && !surveySources(settings).hasDestinations;
-  const getsNoReply = (protocol: AnyProtocolSettings) =>
-    protocol.kind === "mqtt-sn" ? protocol.qos === -1 : isRelayed(protocol) && !sendsAnchors(protocol);
+  const serverUsers = rows.filter(usesLorawan).length;
+  const areAll = (test: (row: Row) => boolean | undefined) => routing === "known" && rows.every(test);
+  const isIp = ({ route }: Row) => route === "ip";
+  const isRelayed = (row: Row) => row.profile.transport === "relayed" && !isIp(row);
+  const floods = (row: Row) => isRelayed(row) && row.route === "flood";
+  const keepsToRoutes = (row: Row) => isIp(row) || (isRelayed(row) && !floods(row) && !row.talksToNeighbours);
+  const onlyBroadcasts = (row: Row) => floods(row) && row.isOneWay;
+  const onlySendsUpwards = ({ isOneWay, site }: Row) => isOneWay && site.audience === "sink" && !site.hasDestinations;
   const rules = findRadio(radio.kind)?.inactiveSettings?.(radio, {
-    areAllDriving: protocols.every((protocol) => drivesRadio(protocol, settings)),
-    viaServer: serverUsers === 0 ? "none" : serverUsers === protocols.length ? "all" : "some",
+    areAllDriving: rows.every(drivesRadio),
+    viaServer: serverUsers === 0 ? "none" : serverUsers === rows.length ? "all" : "some",
     traffic: areAll(isIp) ? "ip" : areAll(isRelayed) ? "neighbours" : "mixed",
-    alongRoutes: protocols.every(keepsToRoutes) ? "all" : protocols.every(floods) ? "none" : "some",
-    unicasts: areAll(onlyBroadcasts) ? "none" : hasOnlyUplinks && areAll(getsNoReply) ? "upwards" : "any",
+    alongRoutes: rows.every(keepsToRoutes) ? "all" : rows.every(floods) ? "none" : "some",
+    unicasts: areAll(onlyBroadcasts) ? "none" : areAll(onlySendsUpwards) ? "upwards" : "any",
     hasExactClocks: settings.nodes.clockDrift === 0,
     usesTls: security === "tls",
   });
   return rules ?? [];
 }
 
-/** The MQTT settings that have a counterpart in LoRaWAN. */
-const MQTT_OVER_LORAWAN = [
-  "kind",
-  "qos",
-  "will",
-  "batch",
-  "only",
-  "delta",
-  "numbers",
-  "within",
-  "of",
-  "filter",
-  "encoder",
-  "accelerator",
-  "phase",
-];
-
-function protocolRules(entry: AnyProtocolSettings, settings: Settings): InactiveRule[] {
-  if (isCustom(entry)) return [];
-  const { radio, audience, sensor, nodes } = settings;
-  const { forward } = entry;
-  const encoder = entry.encoder ?? settings.encoder;
-  const hasWindows = hasReceivers(encoder);
-  const { hasOnlyTraffic: hasTraffic, hasOnlyDestinations, hasDownlinks } = surveySources(settings);
-  const loraPayload = hasWindows ? "binary" : "code";
+/** The rules of the settings that every protocol has, and then its own. */
+function protocolRules(row: Row): InactiveRule[] {
+  const { entry, profile, ownRules } = row;
   return [
-    [!usesEncoder(entry, settings), ["encoder"], "this protocol does not encode its samples"],
+    [!usesEncoder(row), ["encoder"], "this protocol does not encode its samples"],
     [
-      forward !== undefined && usesTree(entry, settings),
-      ["ttl", "forward", "jitter"],
-      `a tree route forwards at once, over up to ${TREE_HOPS_MAX} hops; to flood messages, write route: flood`,
+      profile.isPhaseLock === true,
+      ["phase"],
+      `${entry.kind} is phase locking itself; to turn it off, remove the protocol`,
     ],
-    [forward?.kind === "counter", ["jitter"], "forward.backoff replaces it"],
-    [
-      isMqtt(entry) && usesLorawan(entry, settings),
-      Object.keys(entry).filter((key) => !MQTT_OVER_LORAWAN.includes(key) && entry[key] !== loraPayload),
-      "on LoRa, nodes send bare values over LoRaWAN, and MQTT starts at the network server",
-    ],
-    [
-      isMqtt(entry) && usesLorawan(entry, settings) && entry.qos === 2,
-      ["qos"],
-      "on LoRa, qos: 2 runs as qos: 1, since LoRaWAN only has confirmed and unconfirmed uplinks",
-    ],
-    [isMqtt(entry) && entry.qos === 0, ["inflightMessages"], "with qos: 0, no message awaits an acknowledgement"],
-    [hasTraffic && entry.payload !== "binary", ["payload"], "traffic.size sets the payload"],
-    [hasTraffic, ["unit", "decimals", "of", "filter"], "generated traffic carries no readings"],
-    [hasTraffic, ["report.interval"], "the traffic generator times the messages"],
-    [
-      hasOnlyDestinations,
-      ["topic", "batch", "heartbeat", ...(entry.will === "off" ? ["retain"] : [])],
-      "a message with destinations (traffic.to) is sent once and at once, over MQTT on their topics",
-    ],
-    [hasWindows, ["unit", "decimals"], "the description of a window consists of whole numbers without a unit"],
-    [
-      hasWindows || encoder?.kind === "list",
-      ["alignment.noise"],
-      "trained encoders differ by themselves, so no noise is added",
-    ],
-    [
-      entry.alignment?.with === "nobody",
-      EXCHANGE_KEYS.map((key) => `alignment.${key}`),
-      "nobody aligns (with: nobody)",
-    ],
-    [entry.alignment?.preloaded === true, ["alignment.frame"], "no anchors are sent (preloaded: true)"],
-    [
-      settings.lifetime?.kind !== "followed" && Number(entry.alignment?.replaced) >= Number(settings.duration),
-      ["alignment.replaced"],
-      "the run ends before that time (duration)",
-    ],
-    [
-      entry.payload === "text",
-      ["vector"],
-      "no vector is sent (payload: text); encoder.form sets what the filter compares",
-    ],
-    [entry.semanticDedup === 0, ["semanticDedupFor"], "nothing is deduplicated (semanticDedup: 0)"],
-    [entry.kind === "por", ["phase"], "por is phase locking itself; to turn it off, remove the protocol"],
-    [entry.joins === false, ["deviceStack"], "devices never join (joins: false)"],
-    [
-      isMqtt(entry) &&
-        (entry.connection ??
-          ("sleep" in radio && radio.sleep === "deep" && nodes.mains === undefined ? "brief" : "kept")) === "brief",
-      ["keepAlive"],
-      "each message has its own connection (connection: brief, the default in Wi-Fi deep sleep)",
-    ],
-    [
-      entry.qos === -1 && audience.who === "sink" && !hasDownlinks,
-      ["sleep", "keepAlive", "retryAfter", "retries", "reconnectMin", "reconnectMax"],
-      "with qos: -1, publishers never connect",
-    ],
-    [
-      (entry.payload === "float" || entry.payload === "binary") && String(sensor.kind) !== "quantities",
-      ["unit", "decimals"],
-      `payload: ${entry.payload} has no text`,
-    ],
-    [
-      entry.retransmit === false && entry.transport === "udp",
-      ["answerAfter", "retryAfter", "attempts"],
-      "nothing is retransmitted (retransmit: false)",
-    ],
+    ...ownRules,
   ];
 }

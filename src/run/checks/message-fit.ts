@@ -75,7 +75,12 @@ export function messageAirtimeNotes(
  * Checks that messages fit a radio that carries only short ones.
  * @throws SetupError if they are too long or need IP packets
  */
-export function checkMessagesFit(name: string, protocol: Protocol, { world, medium }: BuiltWorld): void {
+export function checkMessagesFit(
+  name: string,
+  protocol: Protocol,
+  { world, medium }: BuiltWorld,
+  allowsOversized: boolean,
+): void {
   const { carriesPackets, payloadBytes } = medium;
   if (carriesPackets !== false) return;
   const { usesDatagrams, streamPort, drivesRadio, messageBytes, messageBytesOf } = protocol;
@@ -93,7 +98,7 @@ export function checkMessagesFit(name: string, protocol: Protocol, { world, medi
   if (security !== "none") throw new SetupError(["security"], security, "none", reason);
   if (routing !== "known") throw new SetupError(["routing"], routing, "known", reason);
   const longest = world.nodes.reduce((max, node) => Math.max(max, messageBytesOf?.(node.name) ?? 0), messageBytes ?? 0);
-  if (longest <= payloadBytes) return;
+  if (longest <= payloadBytes || allowsOversized) return;
   const trafficBytes = world.nodes.reduce((max, { sensor }) => Math.max(max, sensor?.traffic?.sizeBytes ?? 0), 0);
   const fittingBytes = trafficBytes - (longest - payloadBytes);
   const remedy = hasWindows

@@ -20,10 +20,10 @@ const QUEUED_MESSAGES = 4;
 /** Warns where a link cannot carry a typical message. The values hold an MTU and a queue that would. */
 export function oversizedMessageWarnings(
   built: BuiltWorld,
-  { name, protocol, traits }: BuiltProtocol,
+  { name, protocol }: BuiltProtocol,
   settings: Settings,
 ): readonly Diagnostic[] {
-  const { messageBytes = traits.updateBytes, drivesRadio, usesPhy } = protocol;
+  const { messageBytes, drivesRadio, usesPhy } = protocol;
   if (messageBytes === undefined || drivesRadio || usesPhy) return [];
   const entry = settings.protocols[name];
   // The stated length of a sparse vector is only an upper bound.

@@ -2,8 +2,10 @@
  * Estimates the messages of saturated traffic before a run. The estimate errs low, so that a run within the limit is not refused: it
  * counts one sender beside a gateway, and nothing where sleep, movement or a protocol's timers set the pace.
  */
+
 import type { Medium } from "../../../sim/net/medium.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { sendsBy, usesBroker } from "../../scenario/protocol-profile.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { undisturbedUs } from "../site/node-sources.ts";
 
@@ -12,8 +14,7 @@ const HEADER_BYTES = 96;
 const GOOD_LINK_LOSS = 0.01;
 /** Attempts per frame. A few hidden senders can use up theirs: 16, with OpenThread's default. */
 const ATTEMPTS = { least: 2, most: 16 } as const;
-/** Protocols that may wait for replies, and the packets per message of the longest exchange (QoS 2). */
-const ACKNOWLEDGED: ReadonlySet<string> = new Set(["mqtt", "mqtt-sn", "coap"]);
+/** The packets per message of the longest exchange with a broker (QoS 2). */
 const EXCHANGE_PACKETS = 4;
 
 /** A low estimate of the messages that saturated nodes make under the scenario's fastest protocol. */
@@ -30,8 +31,8 @@ export function estimateSaturatedMessages(
   const { graph, meanLoss } = medium.reachability();
   const isGood = (a: number, b: number) => meanLoss(a, b) + meanLoss(b, a) < GOOD_LINK_LOSS;
   const entries: readonly { kind: string; route?: unknown }[] = Object.values(protocols);
-  const isUnpaced = entries.some(({ kind, route }) => kind === "send-all" && route !== "flood");
-  const isAcknowledged = entries.some(({ kind }) => ACKNOWLEDGED.has(kind));
+  const isUnpaced = entries.some(({ kind, route }) => sendsBy(kind, "relayed", "none") && route !== "flood");
+  const isAcknowledged = entries.some(({ kind }) => usesBroker(kind));
   const attempts = Math.max(ATTEMPTS.least, saturated.length > 1 ? ATTEMPTS.most / saturated.length : 0);
   return saturated.reduce((most, node) => {
     if (!isUnpaced && !(isAcknowledged && medium.isAlwaysOn(node))) return most;

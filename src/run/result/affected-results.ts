@@ -1,22 +1,25 @@
 /** Which changes of the models can affect a scenario. In doubt, a part counts as used. */
+
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles } from "../../scenario/file-references.ts";
 import { splitByNetwork } from "../../scenario/network-overrides.ts";
+import { profileOf, usesTcp } from "../../scenario/protocol-profile.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { findMobility } from "../site/movement.ts";
 import { changeText, type ModelPart, type ResultChange, scopedChangesSince } from "./result-changes.ts";
 
-/** The parts other than the kinds of radio, which are named as in a scenario. */
-const USES: { readonly [part in Exclude<ModelPart, Settings["radio"]["kind"]>]: (settings: Settings) => boolean } = {
+/** The parts that are kinds of radio or protocol, and named as in a scenario. Those of add-ons are not among the core's types. */
+type KindPart = Settings["radio"]["kind"] | Settings["protocols"][string]["kind"] | "meshcore" | "meshtastic";
+
+const USES: { readonly [part in Exclude<ModelPart, KindPart>]: (settings: Settings) => boolean } = {
   radio: ({ radio }) => radio.kind !== "link",
   tsch: ({ radio }) => hasSetting(radio, "listening", ({ kind }) => kind === "tsch"),
   // Moving leaves use RPL's messages even with precomputed routes.
   rpl: (settings) => settings.routing === "rpl" || USES.mobility(settings),
   leaves: ({ radio }) => hasSetting(radio, "listening", ({ kind }) => kind === "lpl") && hasSetting(radio, "leaves"),
   // Where nodes cannot run TCP, MQTT starts behind the gateways.
-  tcp: (settings) =>
-    findRadio(settings.radio.kind)?.carriesStreams !== false && hasProtocol(settings, "mqtt", "mqtt-deadband"),
+  tcp: (settings) => findRadio(settings.radio.kind)?.carriesStreams !== false && hasProtocol(settings, usesTcp),
   gateways: ({ nodes }) => nodes.gateways > 1,
   mobility: ({ nodes }) => findMobility(nodes) !== undefined,
   traffic: ({ traffic, nodes }) => [{ traffic }, ...(nodes.groups ?? [])].some((owner) => owner.traffic !== undefined),
@@ -58,20 +61,18 @@ const USES: { readonly [part in Exclude<ModelPart, Settings["radio"]["kind"]>]: 
       hasSetting([settings.sensor, settings.nodes.groups], "arrivals", (value: unknown) => value === "poisson")),
   modules: ({ protocols }) => hasSetting(protocols, "from"),
   // These protocols compute between their samples too.
-  jobs: (settings) => USES.alignment(settings) || USES.modules(settings) || hasProtocol(settings, "asking"),
-  meshcore: (settings) => hasProtocol(settings, "meshcore"),
-  meshtastic: (settings) => hasProtocol(settings, "meshtastic"),
-  coap: (settings) => hasProtocol(settings, "coap"),
+  jobs: (settings) =>
+    USES.alignment(settings) ||
+    USES.modules(settings) ||
+    hasProtocol(settings, (kind) => profileOf(kind).events === "questions"),
   "trained-encoders": (settings) => hasSetting(settings, "encoder", ({ kind }) => kind === "trained"),
   // What sweeps, searches and other commands make of runs changes no run.
   studies: () => false,
-  "mqtt-sn": (settings) => hasProtocol(settings, "mqtt-sn"),
   "nearby-subscribers": ({ audience }) => audience.hops !== undefined,
 };
 
-/** The kinds are texts, since those of add-ons are not among the core's types. */
-function hasProtocol({ protocols }: Settings, ...kinds: readonly string[]): boolean {
-  return Object.values(protocols).some(({ kind }) => kinds.includes(kind));
+function hasProtocol({ protocols }: Settings, isSought: (kind: string) => boolean): boolean {
+  return Object.values(protocols).some(({ kind }) => isSought(kind));
 }
 
 /** Whether a key, at any depth, has a value that is not `off`. */
@@ -86,7 +87,9 @@ function hasSetting(settings: unknown, key: string, isUsed = (_: FreeSettings) =
 export function partsUsedIn(scenarios: readonly Scenario[]): ReadonlySet<string> {
   const networks = scenarios.flatMap(splitByNetwork).map(({ settings }) => settings);
   const parts = Object.entries(USES).flatMap(([part, isUsed]) => (networks.some(isUsed) ? [part] : []));
-  return new Set([...networks.map(({ radio }) => radio.kind), ...parts]);
+  const kinds = networks.flatMap(({ protocols }) => Object.values(protocols).map(({ kind }) => kind));
+  const builtIn = kinds.filter((kind) => !profileOf(kind).isUserCode);
+  return new Set([...networks.map(({ radio }) => radio.kind), ...builtIn, ...parts]);
 }
 
 export function changesAffecting(changes: readonly ResultChange[], used: ReadonlySet<string>): readonly ResultChange[] {

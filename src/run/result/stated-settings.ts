@@ -5,12 +5,11 @@ import type { Parameters } from "../../../models/base/parameters.ts";
 import { C_PER_MAH } from "../../../models/base/units.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
-import { findRules, takesRules } from "../../scenario/custom-kinds.ts";
+import { findRules } from "../../scenario/custom-kinds.ts";
+import { findProtocol, isResonance, profileOf } from "../../scenario/protocol-profile.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { valueAt } from "../../scenario/shape.ts";
 import { declaresFilter } from "../../scenario/tune/tuning.ts";
-import { isFilteredByMeaning } from "../checks/inactive-settings.ts";
 
 /** What a site is built from. */
 export interface SiteHardware {
@@ -62,7 +61,9 @@ export function findSharedSettings({ radio, encoder, sensor, protocols, channel,
   const entries = Object.values(protocols);
   const radios = entries.map((entry) => (entry.radio ?? radio) as Settings["radio"]);
   const radioRate = soleValue(radios.map((radio) => findRadio(radio.kind)?.statedRate?.(radio)));
-  const encoders = entries.filter(isFilteredByMeaning).map((entry) => valueAt(entry, ["encoder"]) ?? encoder);
+  const encoders = entries
+    .filter(({ kind }) => isResonance(kind))
+    .map((entry) => valueAt(entry, ["encoder"]) ?? encoder);
   const textEncoder = (sensor.kind as string) === "text" && soleValue(encoders.map(encoderName));
   const hasIdealChannel = topology === undefined && channel !== undefined && isIdeal(channel);
   return {
@@ -119,16 +120,13 @@ export const OTHER_FILTER_SETTINGS = {
   crossings: { path: ["filter", "crossings"], plain: "default" },
 } as const;
 
-/** The filters of the built-in protocols. */
-const FILTER_PATHS = ["threshold", "delta", "margin", "report.threshold", "report.delta"];
-
 /**
  * Finds the filter in a protocol's entry, which has its defaults filled in.
  * @param declared the path of a setting whose ladder marks it as the filter
  */
 export function findFilter(entry: object, declared: string | undefined): FilterSetting | undefined {
   const { kind, from } = (valueAt(entry, ["rules"]) ?? {}) as { readonly kind?: string; readonly from?: string };
-  const rules = takesRules(valueAt(entry, ["kind"])) && from && { rules: kind! };
+  const rules = isResonance(valueAt(entry, ["kind"])) && from && { rules: kind! };
   const { numbers, within } = entry as { readonly numbers?: unknown; readonly within?: unknown };
   const repeats = {
     ...(numbers === false && { numbers: false as const }),
@@ -138,7 +136,7 @@ export function findFilter(entry: object, declared: string | undefined): FilterS
     const value = valueAt(entry, path) ?? plain;
     return value === plain ? [] : [[field, value]];
   });
-  for (const path of [declared ?? [], FILTER_PATHS].flat()) {
+  for (const path of [declared ?? [], profileOf(valueAt(entry, ["kind"])).filter?.paths ?? []].flat()) {
     const value = valueAt(entry, path.split("."));
     if (value === undefined || value === null) continue;
     return {
@@ -173,7 +171,7 @@ export function describeFilter(
   equalDeadband?: number,
 ): RunFilter | undefined {
   const at = ["protocols", protocol];
-  const parameters: Parameters = builtInCatalogues.protocols[scenario.settings.protocols[protocol].kind].parameters;
+  const { parameters } = findProtocol(scenario.settings.protocols[protocol].kind)!;
   const rules = findRules(scenario.settings.protocols[protocol]);
   const declaredIn = (members: Parameters = {}) => Object.keys(members).find((key) => declaresFilter(members[key]));
   const ofRules = declaredIn(rules?.parameters);

@@ -1,8 +1,8 @@
 /** The places where a scenario chooses an accelerator. */
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
+import type { InactiveRule } from "../../../models/base/inactive-rule.ts";
 import type { Parameters, VariantCatalogue } from "../../../models/base/parameters.ts";
-import type { InactiveRule } from "../../../sim/radio/radio-model.ts";
 import { SettingsDecoder, settingDefault } from "../../scenario/decode.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 

@@ -6,6 +6,7 @@
 import { SettingsDecoder } from "../decode.ts";
 import { DEADBAND_PARAMETER } from "../describe-compare.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "../description.ts";
+import { isResonance } from "../protocol-profile.ts";
 import { parseQuantity, printQuantity } from "../quantity.ts";
 import { isSettings, sectionOf } from "../shape.ts";
 import { kindOf } from "../short-forms.ts";
@@ -77,9 +78,7 @@ export function dimensionsFor(
 /** The thresholds of Resonance that are written with a unit, by protocol. */
 export function findDeadbandThresholds({ protocols }: FreeSettings): Map<string, WrittenDeadband> {
   const entries = Object.entries(isSettings(protocols) ? protocols : {}).flatMap(([name, entry]) => {
-    const kind = kindOf(name, entry);
-    const isResonance = typeof kind === "string" && kind.startsWith("resonance");
-    const value = isResonance && isSettings(entry) ? entry.threshold : undefined;
+    const value = isResonance(kindOf(name, entry)) && isSettings(entry) ? entry.threshold : undefined;
     if (typeof value !== "string") return [];
     const parsed = parseQuantity("sensor", value);
     const path = ["protocols", name, "threshold"];

@@ -5,10 +5,10 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { hysteresisFor } from "../../../models/sensor/reading-summary.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { FreeSettings, MutableSettings } from "../description.ts";
+import { usesBroker } from "../protocol-profile.ts";
 import { printQuantity } from "../quantity.ts";
 import type { AudienceSettings, DerivedSetting } from "../resolved.ts";
 import { isSettings, sectionOf, valueAt, withValue } from "../shape.ts";
-import { BROKER_PROTOCOLS } from "../short-forms.ts";
 import type { SettingPath } from "../value-error.ts";
 import { stopsSpareGateway } from "./faults.ts";
 import { hasPart, type Row, rowsOf, type Site } from "./site.ts";
@@ -30,7 +30,7 @@ export function deriveGateways(root: MutableSettings, derived: DerivedSetting[])
     return;
   }
   const who = isSettings(root.audience) ? root.audience.who : root.audience;
-  const isServed = root.compare !== undefined || rowsOf(root).some(({ kind }) => BROKER_PROTOCOLS.includes(kind));
+  const isServed = root.compare !== undefined || rowsOf(root).some(({ kind }) => usesBroker(kind));
   if (!isServed || (who ?? "sink") === "sink") return;
   root.nodes = { ...nodes, gateways: 1 };
   derived.push({ path: "nodes.gateways", value: 1, reason: "a broker or server needs a gateway" });
@@ -110,12 +110,14 @@ export function deriveDirection(site: Site): boolean {
   return site.derived.length > before;
 }
 
-/** On Wi-Fi, raw datagrams would otherwise use another link than MQTT. */
+/**
+ * On Wi-Fi, messages along a tree would otherwise use another link than IP packets, such as MQTT's. A module that turns out to stay on
+ * that other link then gets a warning.
+ */
 function deriveLink(site: Site): void {
   const shared = findRadio(site.settings.radio.kind)?.advice.comparison?.settings ?? {};
-  const { rows } = site;
-  const isRouted = (row: Row): boolean => "route" in row.parameters && !site.floods(row);
-  if (rows.some(({ kind }) => BROKER_PROTOCOLS.includes(kind)) && rows.some(isRouted))
+  const routes = site.rows.map((row) => site.routeOf(row));
+  if (routes.includes("ip") && (routes.includes("tree") || routes.includes("undeclared")))
     for (const [key, value] of Object.entries(shared)) site.fill(["radio", key], value, "all rows share one link");
 }
 

@@ -10,6 +10,7 @@ import {
   sharedProtocolSettings,
 } from "../description.ts";
 import { scenarioOfProtocols } from "../network-overrides.ts";
+import { profileOf } from "../protocol-profile.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings, valueAt } from "../shape.ts";
 import { isFilterSetting } from "../sweep/axis.ts";
@@ -61,8 +62,8 @@ export function protocolSettings(whole: Scenario, name: string): ProtocolSetting
     ...(inherits("rpl") ? listMembers({ rpl: { ...described.rpl, optional: undefined as never } }, "", []) : []),
     ...(inherits("rpl") ? listMembers(objective?.parameters ?? {}, "rpl.objective.", []) : []),
     ...Object.entries(parameters).flatMap(([key, parameter]) =>
-      // `por` is phase locking itself, and refuses a second.
-      (inherits(key) && key !== "encoder") || (key === "phase" && entry.kind === "por")
+      // A protocol that is a phase lock refuses a second.
+      (inherits(key) && key !== "encoder") || (key === "phase" && profileOf(entry.kind).isPhaseLock)
         ? []
         : listMembers({ [key]: parameter }, "", []),
     ),

@@ -3,9 +3,10 @@
 import type { Parameter, Parameters, VariantCatalogue } from "../../../models/base/parameters.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "../description.ts";
+import { formsMesh, usesBroker, usesNetworkServer } from "../protocol-profile.ts";
 import type { Scenario } from "../resolved.ts";
 import { isSettings, sectionOf } from "../shape.ts";
-import { BROKER_PROTOCOLS, kindOf, MESH_PROTOCOLS, SERVER_PROTOCOLS } from "../short-forms.ts";
+import { kindOf } from "../short-forms.ts";
 import { toSweptValue } from "../sweep/format-value.ts";
 
 const FILTER_NAMES = ["threshold", "delta", "margin"];
@@ -70,14 +71,12 @@ function placeholderOf(key: string, member: Parameter, tolerance: unknown): unkn
 export function offersRpl({ radio, nodes, topology }: FreeSettings, kinds: readonly string[]): boolean {
   if (!isSettings(nodes) || nodes.gateways === 0) return false;
   const model = findRadio(kindOf("link", radio));
-  const hasAny = (known: readonly string[]) => kinds.some((kind) => known.includes(kind));
-  const hasOnly = (known: readonly string[]) => kinds.every((kind) => known.includes(kind));
-  if (model?.needsAccessPoint) return (nodes.mains ?? "none") !== "none" && !hasOnly(BROKER_PROTOCOLS);
+  if (model?.needsAccessPoint) return (nodes.mains ?? "none") !== "none" && !kinds.every(usesBroker);
   if (!model?.isDrivable) return true;
   // Bluetooth's advertisements have no room for RPL's messages.
   if (model.server === undefined) return false;
-  const isStar = topology === undefined && hasAny(SERVER_PROTOCOLS) && !hasAny(MESH_PROTOCOLS);
-  return !isStar && !hasOnly([...SERVER_PROTOCOLS, ...MESH_PROTOCOLS]);
+  const isStar = topology === undefined && kinds.some(usesNetworkServer) && !kinds.some(formsMesh);
+  return !isStar && !kinds.every((kind) => usesNetworkServer(kind) || formsMesh(kind));
 }
 
 /** The paths of the placeholders in the protocols that a scenario has now, which may be a selection. */

@@ -5,6 +5,7 @@
 
 import { UNBOUNDED } from "../../run/statistics/confidence-sequence.ts";
 import { type Comparison, isClearlyWorse } from "../../run/statistics/paired-comparison.ts";
+import { sendsBy } from "../../scenario/protocol-profile.ts";
 import { isInference } from "../candidates.ts";
 import { type Arm, completedRuns } from "../study.ts";
 import type { Decision, GroupDecision } from "./conclusion.ts";
@@ -99,10 +100,14 @@ type AblationPair = readonly [from: ArmTraffic, to: ArmTraffic];
 type Profiles = readonly ArmTraffic[];
 
 function findAblationPairs(profiles: Profiles): readonly (readonly [SavingSource, ...AblationPair])[] {
-  const ofKind = (kind: string) => profiles.filter(({ arm }) => arm.kind === kind);
+  const sending = (transport: "tcp" | "udp" | "relayed", rule: "none" | "deadband" | "semantic") =>
+    profiles.filter(({ arm }) => sendsBy(arm.kind, transport, rule));
   const overTcp = (some: Profiles) => some.filter(({ usesTcp }) => usesTcp);
-  const kinds = ["mqtt", "mqtt-deadband", "send-all", "deadband", "resonance"];
-  const [mqtt, mqttDeadband, sendAll, deadband, resonance] = kinds.map(ofKind);
+  const mqtt = sending("tcp", "none");
+  const mqttDeadband = sending("tcp", "deadband");
+  const sendAll = sending("relayed", "none");
+  const deadband = sending("relayed", "deadband");
+  const resonance = sending("relayed", "semantic");
   const formatPair = (some: Profiles) => extremePair(some, "bytes", FORMAT_SIZE_FACTOR);
   const pairs: { readonly [source in SavingSource]: AblationPair | undefined } = {
     silence: closestPair(mqtt, mqttDeadband, sizeRatio) ?? closestPair(sendAll, deadband, sizeRatio),
@@ -110,7 +115,7 @@ function findAblationPairs(profiles: Profiles): readonly (readonly [SavingSource
     transport:
       sameCountPair(overTcp(mqttDeadband), deadband) ??
       sameCountPair(overTcp(mqtt), sendAll) ??
-      sameCountPair(overTcp([...mqttDeadband, ...mqtt]), ["mqtt-sn", "coap"].flatMap(ofKind)),
+      sameCountPair(overTcp([...mqttDeadband, ...mqtt]), sending("udp", "deadband")),
     vectors: closestPair(deadband, resonance, (a, b) => factorBetween(a.txPerMessage, b.txPerMessage)),
     route: extremePair(resonance, "txPerMessage", 2),
   };

@@ -5,6 +5,7 @@ import { medianOf } from "../../../models/base/median.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { Footing } from "../../run/result/footing.ts";
 import type { ProtocolResult } from "../../run/result/result.ts";
+import { profileOf } from "../../scenario/protocol-profile.ts";
 import { protocolFamily } from "../candidates.ts";
 import { type Arm, completedRuns, type Measures, parametersOf, type Study } from "../study.ts";
 import { kindOf, parseSweptValue } from "../swept-values.ts";
@@ -34,7 +35,7 @@ function readFooting({ footing }: Measures): ArmFooting {
 function inferLink({ radio }: Study, arm: Arm): string | undefined {
   const swept = parametersOf(arm).radio ?? parametersOf(arm)["radio.kind"];
   const kind = swept ? String(kindOf(radio ?? "", parseSweptValue(swept))) : radio;
-  if (!findRadio(kind)?.needsAccessPoint) return arm.kind === "lorawan" ? "lorawan" : kind;
+  if (!findRadio(kind)?.needsAccessPoint) return profileOf(arm.kind).transport === "lorawan" ? "lorawan" : kind;
   const family = protocolFamily(arm.kind);
   return family && (family === "MQTT" ? "access-point" : "esp-now");
 }
@@ -78,5 +79,3 @@ export function findUnlike(a: ArmFooting, b: ArmFooting, advantage?: number): re
     (key) => isNotable[key] && a[key] !== undefined && b[key] !== undefined && a[key] !== b[key],
   );
 }
-
-export { isFilteredByMeaning } from "../../run/checks/inactive-settings.ts";

@@ -6,7 +6,7 @@ import { matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
 import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
-import { isInference } from "../../study/candidates.ts";
+import { isInference, profileOf } from "../../study/candidates.ts";
 import { hasTraffic } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
 import { formatAnswered, formatCost, formatMissed } from "./metric-text.ts";
@@ -116,12 +116,9 @@ export function errorColumns(rows: readonly ArmSummary[]): readonly TableColumn[
     .map((metric) => estimateColumn(describeMetric(metric).label, metric, columns[metric], NOT_KNOWN));
 }
 
-/** Protocols that run only on LoRa, where all nodes share a slow channel. */
-const LORA_KINDS = new Set(["meshtastic", "meshcore", "lorawan"]);
-
-/** PDR and channel load, if a LoRa protocol is among those compared. */
+/** PDR and channel load, if a protocol is made for LoRa, where all nodes share a slow channel. */
 export function loraColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
-  if (!rows.some(({ arm }) => LORA_KINDS.has(arm.kind))) return [];
+  if (!rows.some(({ arm }) => profileOf(arm.kind).loraSyncWord !== undefined)) return [];
   return [
     estimateColumn("PDR", "deliveryRatio", formatShare, NOT_KNOWN),
     estimateColumn("channel load", "channelLoad.mean", formatShare, NOT_KNOWN),

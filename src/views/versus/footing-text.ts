@@ -2,7 +2,7 @@
 
 import { formatShare } from "../../../models/base/number-format.ts";
 import { capital, joinList } from "../../../models/base/text-format.ts";
-import { protocolFamily } from "../../study/candidates.ts";
+import { profileOf, protocolFamily, usesTcp } from "../../study/candidates.ts";
 import { type Arm, completedRuns, type Study } from "../../study/study.ts";
 import { type ArmFooting, footingOf } from "../../study/versus/footing.ts";
 import { hasFilter } from "../../study/versus/pairs.ts";
@@ -57,16 +57,11 @@ export function sentText(arm: Arm): string {
   return filterText(arm, undefined, null) === "none" ? "every reading" : "";
 }
 
-const CARRIERS: { readonly [kind: string]: string | undefined } = {
-  mqtt: "over TCP",
-  "mqtt-deadband": "over TCP",
-  "mqtt-sn": "over UDP",
-  coap: "over UDP",
-};
+const CARRIERS: { readonly [transport: string]: string | undefined } = { tcp: "over TCP", udp: "over UDP" };
 
 /** Whether an arm's nodes speak LoRaWAN in place of the MQTT that its name promises. */
 function isMqttBehindServer(study: Study, arm: Arm): boolean {
-  return ["mqtt", "mqtt-deadband"].includes(arm.kind) && footingOf(study, arm).link === "lorawan";
+  return usesTcp(arm.kind) && footingOf(study, arm).link === "lorawan";
 }
 
 /** States that the figures of MQTT on LoRa are those of LoRaWAN. */
@@ -92,7 +87,10 @@ export function describeArm(study: Study, arm: Arm): string {
   const parts = partsOf(arm);
   const sent = sentText(arm);
   // LoRa carries no IP.
-  const carrier = footing.spreadingFactor === undefined && footing.link !== "lorawan" && CARRIERS[arm.kind];
+  const carrier =
+    footing.spreadingFactor === undefined &&
+    footing.link !== "lorawan" &&
+    CARRIERS[profileOf(arm.kind).transport ?? ""];
   const does = [
     sent && `sends ${sent}`,
     protocolFamily(arm.kind) === "Resonance" ? `as ${arm.filter?.payload ?? "vector"}s` : carrier,

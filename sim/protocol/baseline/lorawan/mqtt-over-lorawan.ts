@@ -2,8 +2,10 @@
  * MQTT scenarios on LoRa radios. TCP does not fit there, so nodes use LoRaWAN and the network server publishes their uplinks to the broker.
  */
 
+import type { InactiveRules } from "../../../../models/base/inactive-rule.ts";
 import type { Parameters, Values } from "../../../../models/base/parameters.ts";
 import { type ProtocolContext, type ProtocolModel, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import type { ProtocolSite } from "../../framework/protocol-profile.ts";
 import type { MqttValues } from "../mqtt/settings.ts";
 import type { DeadbandSettings } from "../window-codec.ts";
 import { lorawan } from "./lorawan.ts";
@@ -23,6 +25,11 @@ export function withLorawanFallback<G extends Parameters>(
   const settingsOf = (values: Values<G>) => lorawanSettings(values as unknown as MqttValues, deltaOf(values));
   return {
     ...model,
+    profile: { ...model.profile, usesNetworkServer: true },
+    inactiveSettings: (values, site) => [
+      ...((site.hasNetworkServer ? inactiveOnLora(values as unknown as MqttValues, site) : []) as InactiveRules<G>),
+      ...(model.inactiveSettings?.(values, site) ?? []),
+    ],
     build(values, context) {
       if (!isLora(context)) return model.build(values, context);
       if (context.addressed === undefined) return lorawan.build(settingsOf(values), context);
@@ -39,6 +46,32 @@ export function withLorawanFallback<G extends Parameters>(
       isLora(context) ? lorawan.heartbeats(settingsOf(values), context) : model.heartbeats(values, context),
     facts: { ...lorawan.facts, ...model.facts },
   };
+}
+
+/** The settings that have no counterpart in LoRaWAN. */
+const CONNECTION_KEYS = [
+  "keepAlive",
+  "cleanSession",
+  "connection",
+  "topic",
+  "retain",
+  "unit",
+  "decimals",
+  "queueMessages",
+  "inflightMessages",
+  "responseTimeout",
+  "reconnectMin",
+  "reconnectMax",
+  "port",
+] as const;
+
+function inactiveOnLora({ qos, payload }: MqttValues, { hasWindows }: ProtocolSite): InactiveRules<MqttValues> {
+  const reason = "on LoRa, nodes send bare values over LoRaWAN, and MQTT starts at the network server";
+  return [
+    [true, CONNECTION_KEYS, reason],
+    [payload !== (hasWindows ? "binary" : "code"), ["payload"], reason],
+    [qos === 2, ["qos"], "on LoRa, qos: 2 runs as qos: 1, since LoRaWAN only has confirmed and unconfirmed uplinks"],
+  ];
 }
 
 function isLora({ symbolUs }: ProtocolContext): boolean {

@@ -1,12 +1,14 @@
 /** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
 
+import type { InactiveRules } from "../../../../models/base/inactive-rule.ts";
 import { choice, describe, flag, integer, type Values } from "../../../../models/base/parameters.ts";
 import { DEFAULT_NETWORK_SERVER, type NetworkServerName, networkServers } from "../../../lorawan/adr-algorithms.ts";
-import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
+import type { ProtocolSite } from "../../framework/protocol-profile.ts";
+import { DELTA_PARAMETER, inactivePayloadSettings, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
 import { REPEAT_PARAMETERS } from "../text-repeats.ts";
-import { DEADBAND_PARAMETERS } from "../window-codec.ts";
+import { DEADBAND_PARAMETERS, inactiveDeadbandSettings } from "../window-codec.ts";
 import type { UplinkSettings } from "./class-a-mac.ts";
 import { type DeviceStackName, deviceStacks } from "./join-strategies.ts";
 
@@ -71,6 +73,14 @@ export const LORAWAN_PARAMETERS = describe({
 });
 
 export type LorawanValues = Values<typeof LORAWAN_PARAMETERS>;
+
+export function inactiveLorawanSettings(values: LorawanValues, site: ProtocolSite): InactiveRules<LorawanValues> {
+  return [
+    ...inactivePayloadSettings(values, site),
+    ...inactiveDeadbandSettings(site),
+    [values.joins === false, ["deviceStack"], "devices never join (joins: false)"],
+  ];
+}
 
 // Configuration shared by all nodes of a LoRaWAN network.
 

@@ -3,17 +3,18 @@
 import { describe } from "../../../../models/base/parameters.ts";
 import { CROWDED_OUT_COUNTER, type Facts, FORWARDING_COUNTERS, OVERFLOW_COUNTER } from "../../framework/counters.ts";
 import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../../framework/protocol-model.ts";
+import { DEADBAND_FILTER, type ProtocolProfile } from "../../framework/protocol-profile.ts";
 import { batchNotes, everySampleHeartbeat } from "../batch.ts";
 import { withLorawanFallback } from "../lorawan/mqtt-over-lorawan.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes } from "../report-rule.ts";
 import { REPEAT_PARAMETERS } from "../text-repeats.ts";
-import { DEADBAND_PARAMETERS } from "../window-codec.ts";
+import { DEADBAND_PARAMETERS, deadbandUsage, LABELS_OVER_MQTT, MISPLACED_MARGIN } from "../window-codec.ts";
 import { buildMqttProtocol } from "./build-protocol.ts";
 import { encodePacket } from "./codec.ts";
 import { DESTINATION_COUNTERS, destinationNotes } from "./destination-topics.ts";
 import { heartbeatGuarantees, planKeepAlive } from "./keep-alive.ts";
-import { DELTA_PARAMETER, MQTT_PARAMETERS, type MqttValues, ONLY_PARAMETER } from "./settings.ts";
+import { DELTA_PARAMETER, inactiveMqttSettings, MQTT_PARAMETERS, type MqttValues, ONLY_PARAMETER } from "./settings.ts";
 import { TopicTemplate } from "./topic.ts";
 
 // `only: urgent` publishes only texts of urgent priority, like a syslog filter.
@@ -111,11 +112,21 @@ const MQTT_COUNTERS: Facts = {
   ...DESTINATION_COUNTERS,
 };
 
+const MQTT_PROFILE: ProtocolProfile = { side: "MQTT", transport: "tcp", sendsPings: true };
+
 /** Every sample is published. */
 export const mqtt = defineProtocol({
   summary: "MQTT 3.1.1 over TCP to a broker at the gateway; every sample is published.",
   source: SOURCE,
   parameters: describe({ ...MQTT_PARAMETERS, only: ONLY_PARAMETER }),
+  profile: MQTT_PROFILE,
+  route: () => "ip",
+  inactiveSettings: inactiveMqttSettings,
+  misplacedKeys: {
+    of: "use mqtt-deadband; mqtt sends every window",
+    delta: "use mqtt-deadband; mqtt sends every sample",
+    margin: LABELS_OVER_MQTT,
+  },
   build: (values, context) => buildMqttProtocol(values, undefined, context, urgentTexts(values, context)),
   notes: (values, context) => [
     ...urgentOnlyNotes(values.only, context),
@@ -138,6 +149,11 @@ export const mqttDeadband = defineProtocol({
   summary: "MQTT 3.1.1 that publishes a sample only when it differs from the last one published by more than delta.",
   source: SOURCE,
   parameters: describe({ ...MQTT_PARAMETERS, delta: DELTA_PARAMETER, ...REPEAT_PARAMETERS, ...DEADBAND_PARAMETERS }),
+  profile: { ...MQTT_PROFILE, filter: DEADBAND_FILTER },
+  route: () => "ip",
+  usage: deadbandUsage,
+  inactiveSettings: inactiveMqttSettings,
+  misplacedKeys: MISPLACED_MARGIN,
   build: (values, context) => buildMqttProtocol(values, values.delta, context),
   notes: (values, context) => [...deadbandNotes(values, context), ...commonNotes(values, context)],
   heartbeats: (values, context) => heartbeatGuarantees(planKeepAlive(values, context)),

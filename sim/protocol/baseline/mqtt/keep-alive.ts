@@ -8,8 +8,11 @@ const KEEP_ALIVE_MAX_US = 65_535_000_000;
 const PING_AFTER_READING_US = 1_000_000;
 
 /** Whether a client connects for each message. Subscribers must stay connected. */
-export function connectsPerMessage(connection: "kept" | "brief" | undefined, context: ProtocolContext): boolean {
-  return connection === undefined ? context.forgetsConnections === true : connection === "brief";
+export function connectsPerMessage(
+  connection: "kept" | "brief" | undefined,
+  { forgetsConnections }: Pick<ProtocolContext, "forgetsConnections">,
+): boolean {
+  return connection === undefined ? forgetsConnections === true : connection === "brief";
 }
 
 export interface KeepAlivePlan {

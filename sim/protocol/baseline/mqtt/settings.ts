@@ -1,6 +1,10 @@
 /** Scenario settings of the MQTT baseline. */
+
+import type { InactiveRules } from "../../../../models/base/inactive-rule.ts";
 import { DEADBAND_LADDER } from "../../../../models/base/ladder.ts";
 import { choice, describe, flag, integer, quantity, type Values } from "../../../../models/base/parameters.ts";
+import type { ProtocolSite } from "../../framework/protocol-profile.ts";
+import { connectsPerMessage } from "./keep-alive.ts";
 
 /** Settings that every MQTT variant has. */
 export const MQTT_PARAMETERS = describe({
@@ -176,3 +180,39 @@ export const DELTA_PARAMETER = quantity("sensor", {
 });
 
 export type MqttValues = Values<typeof MQTT_PARAMETERS>;
+
+export const NO_READINGS = "generated traffic carries no readings";
+export const SENT_AT_ONCE =
+  "a message with destinations (traffic.to) is sent once and at once, over MQTT on their topics";
+
+type PayloadValues = Pick<MqttValues, "unit" | "decimals" | "batch"> & {
+  readonly payload: MqttValues["payload"] | "float";
+};
+
+/** The rules of the settings that shape a payload, which other protocols share. */
+export function inactivePayloadSettings({ payload }: PayloadValues, site: ProtocolSite): InactiveRules<PayloadValues> {
+  return [
+    [site.hasOnlyTraffic && payload !== "binary", ["payload"], "traffic.size sets the payload"],
+    [site.hasOnlyTraffic, ["unit", "decimals"], NO_READINGS],
+    [site.hasOnlyDestinations, ["batch"], SENT_AT_ONCE],
+    [site.hasWindows, ["unit", "decimals"], "the description of a window consists of whole numbers without a unit"],
+    [
+      (payload === "float" || payload === "binary") && !site.hasQuantities,
+      ["unit", "decimals"],
+      `payload: ${payload} has no text`,
+    ],
+  ];
+}
+
+export function inactiveMqttSettings(values: MqttValues, site: ProtocolSite): InactiveRules<MqttValues> {
+  return [
+    [values.qos === 0, ["inflightMessages"], "with qos: 0, no message awaits an acknowledgement"],
+    [site.hasOnlyDestinations, values.will === "off" ? ["topic", "retain"] : ["topic"], SENT_AT_ONCE],
+    ...inactivePayloadSettings(values, site),
+    [
+      connectsPerMessage(values.connection, site),
+      ["keepAlive"],
+      "each message has its own connection (connection: brief, the default in Wi-Fi deep sleep)",
+    ],
+  ];
+}

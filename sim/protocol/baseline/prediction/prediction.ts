@@ -8,12 +8,10 @@ import { DEADBAND_LADDER } from "../../../../models/base/ladder.ts";
 import { describe, integer, quantity } from "../../../../models/base/parameters.ts";
 import { shortestFloat32Decimal } from "../../../../models/base/reading-precision.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
-import { FORWARDING_COUNTERS } from "../../framework/counters.ts";
 import { defineProtocol, ProtocolSettingError } from "../../framework/protocol-model.ts";
-import { meshHeartbeats, routeTraits } from "../../gossip/settings.ts";
 import { FILTER_PARAMETER } from "../../semantic-filter/settings.ts";
 import { type ScalarReport, type ScalarRule, unitSuffix } from "../report-rule.ts";
-import { buildScalarProtocol, scalarNotes, scalarParameters } from "../scalar-protocols.ts";
+import { buildScalarProtocol, scalarModel, scalarNotes, scalarParameters } from "../scalar-protocols.ts";
 
 // After U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015. The slope is taken between the means of a
 // window's first and last few samples. Our changes: the line starts at the newest sample, so that jumps are reported at once, and the slope
@@ -103,6 +101,7 @@ function meanOf(values: readonly number[], from: number, to: number): number {
 const SAMPLE_WORK = { operations: 4, bytes: 16 };
 
 export const prediction = defineProtocol({
+  ...scalarModel,
   summary: "Sends a linear model of the last samples, and suppresses samples that fit it.",
   source:
     "derivative-based prediction: U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015",
@@ -137,6 +136,7 @@ export const prediction = defineProtocol({
     filter: FILTER_PARAMETER,
     ...scalarParameters,
   }),
+  profile: { transport: "relayed", filter: { rule: "prediction", paths: ["delta"] } },
   build: (settings, context) => {
     const { delta: tolerance, patience, window, edge } = settings;
     if (2 * edge > window)
@@ -154,8 +154,4 @@ export const prediction = defineProtocol({
     `A line is sent when ${settings.patience === 1 ? "a sample is" : `${settings.patience} samples in a row are`} more than ${settings.delta}${unitSuffix(context)} off the last one.`,
     ...scalarNotes(settings, context),
   ],
-  diagnosticTraits: routeTraits,
-  heartbeats: meshHeartbeats,
-  carriesDestinations: true,
-  facts: FORWARDING_COUNTERS,
 });

@@ -4,7 +4,7 @@ import { BaseNode } from "../../framework/base-node.ts";
 import { FORWARDING_COUNTERS } from "../../framework/counters.ts";
 import { defineProtocol } from "../../framework/protocol-model.ts";
 import { withPhaseLock } from "./phase-locked-node.ts";
-import { buildPhaseNetwork, clockWarnings, PHASE_COUNTERS, phaseNotes, phaseParameters } from "./settings.ts";
+import { buildPhaseNetwork, PHASE_COUNTERS, phaseNotes, phaseParameters, phaseWarnings } from "./settings.ts";
 
 /** A node that sends nothing. */
 class IdleNode extends BaseNode {
@@ -33,9 +33,11 @@ export const por = defineProtocol({
   summary: "Synchronises nodes by phase-locked beacons and sends nothing else: the cost of synchronisation.",
   source: "SemeAIPletinnya/proof-of-resonance-online, carried over from a chain to a network",
   parameters: phaseParameters,
+  profile: { isPhaseLock: true, events: "none", dissector: "resonance" },
+  route: () => undefined,
   build: (settings) => withPhaseLock(idleProtocol, buildPhaseNetwork(settings)),
   notes: (settings) => ["Nothing is sensed or reported, and sleepy nodes take no part.", ...phaseNotes(settings)],
-  diagnostics: clockWarnings,
+  diagnostics: (settings, context) => phaseWarnings(settings, context, ""),
   heartbeats: () => [],
   needsNoSensor: true,
   carriesTexts: true,

@@ -143,27 +143,27 @@ function roundWarnings(settings: PhaseSettings, { strobeUs = 0 }: ProtocolContex
   });
 }
 
-/**
- * Warns where the clocks cannot be held together, whether or not the radio follows them.
- * @param prefix the path of the settings within the protocol
- */
-export function clockWarnings(settings: PhaseSettings, context: ProtocolContext, prefix = ""): Diagnostic[] {
+/** Warns where the clocks cannot be held together, whether or not the radio follows them. */
+function clockWarnings(settings: PhaseSettings, context: ProtocolContext, prefix: string): Diagnostic[] {
   if (settings.coupling !== "root" || context.gateways !== 0)
     return [...roundWarnings(settings, context, prefix), ...driftWarnings(settings, context)];
   const text = "`coupling: root` follows a gateway's clock, and there is no gateway, so no node can lock.";
   return [diagnose("no-time-root", text, { path: "nodes.gateways" })];
 }
 
-/** Warns where phase locking cannot work or pay. */
-export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext): Diagnostic[] {
+/**
+ * Warns where phase locking cannot work or pay.
+ * @param prefix the path of the settings within the protocol
+ */
+export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext, prefix = "phase."): Diagnostic[] {
   const { hasUnsteeredChecks, missesDatagrams } = context;
-  const messages = clockWarnings(settings, context, "phase.");
+  const messages = clockWarnings(settings, context, prefix);
   if (hasUnsteeredChecks !== false)
     messages.push(
       diagnose(
         "phase-not-followed",
         "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Only those of `{ kind: lpl, phase: steered }` on IEEE 802.15.4 do (radio.listening, radio.leaves).",
-        { path: "protocols.*.phase" },
+        { path: prefix === "" ? "radio.listening" : "protocols.*.phase" },
       ),
     );
   if (missesDatagrams === true)

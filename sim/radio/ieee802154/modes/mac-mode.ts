@@ -1,5 +1,6 @@
 /** The interface that every MAC mode in `catalogue.ts` implements. */
 
+import type { InactiveRule } from "../../../../models/base/inactive-rule.ts";
 import type { Parameters, Values } from "../../../../models/base/parameters.ts";
 import type { Board } from "../../../../models/board/board.ts";
 import type { Protocol } from "../../../host.ts";
@@ -7,7 +8,7 @@ import type { StochasticLinkLayer } from "../../../net/link-layer.ts";
 import type { LinkLayerParts } from "../../../net/medium.ts";
 import type { RadioField } from "../../../net/reachability.ts";
 import type { InfluentialSetting } from "../../radio-advice.ts";
-import type { InactiveRule, RadioProtocolHints, RadioUse } from "../../radio-model.ts";
+import type { RadioProtocolHints, RadioUse } from "../../radio-model.ts";
 import type { RadioSite } from "../../radio-site.ts";
 import type { Ieee802154Spec, ModeSpec } from "../spec.ts";
 

@@ -23,6 +23,7 @@ import { openScenario } from "../../../platform/node/scenario-file.ts";
 import { type BuiltScenario, build } from "../../../run/build/build.ts";
 import { InputError } from "../../../run/input-error.ts";
 import type { BuiltProtocol } from "../../../run/plan/built-protocol.ts";
+import { isResonance, profileOf } from "../../../scenario/protocol-profile.ts";
 import type { Scenario, Settings } from "../../../scenario/resolved.ts";
 import { latentCapabilities, latentDimensions } from "../../language-models/index.ts";
 import type { InteropAdapter } from "../transport/published/interop.ts";
@@ -157,15 +158,20 @@ function encoderSettings({ name, encoder }: BuiltProtocol, settings: Settings) {
   return { ...others, form: encoder.encoder.form };
 }
 
+type Entry = Settings["protocols"][string];
+
+/** The published programs read Resonance's events, or streams of V-Frames. */
+const sendsEvents = (entry: Entry): entry is Extract<Entry, { readonly threshold: number }> => isResonance(entry.kind);
+const sendsStreams = (entry: Entry): entry is Extract<Entry, { readonly precision: unknown }> =>
+  profileOf(entry.kind).transport === "v-streams";
+
 /** The settings that a protocol lacks for the published programs, which read only plain vectors of one embedding space. */
-function settingsForPublished(config: Settings["protocols"][string]): string[] {
+function settingsForPublished(config: Entry): string[] {
   const lacking = (needed: Record<string, unknown>, given: Record<string, unknown>) =>
     Object.entries(needed).flatMap(([key, value]) => ((given[key] ?? value) === value ? [] : [`${key}: ${value}`]));
-  if (config.kind === "latent-stream")
+  if (sendsStreams(config))
     return lacking({ transport: "udp", precision: "f16", seal: false, compress: false }, config);
-  return config.kind === "resonance"
-    ? lacking({ framing: "protobuf", alignment: "off", payload: "vector" }, config)
-    : [];
+  return sendsEvents(config) ? lacking({ framing: "protobuf", alignment: "off", payload: "vector" }, config) : [];
 }
 
 /** How to send the protocol's states to the published programs, which read plain vectors. */
@@ -178,9 +184,9 @@ function createInteropAdapter(
   const config = settings.protocols[name];
   const encoder = encoderSettings(selected, settings);
   if (settingsForPublished(config).length > 0) return undefined;
-  if (config.kind === "latent-stream")
+  if (sendsStreams(config))
     return { kind: "frames", space: latentCapabilities(latentDimensions(config, context), false, false) };
-  if (config.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
+  if (!sendsEvents(config) || built === undefined || encoder === undefined) return undefined;
   const { dimensions } = built.encoder;
   const packing = packings[config.vector];
   const space = { spaceId: encoder.kind, arch: `${dimensions}`, dataSig: JSON.stringify(encoder) };
@@ -203,7 +209,7 @@ function createRandom(randomness: RandomSource, seed: string, { name }: NodeSpec
 function selectProtocol(protocols: readonly BuiltProtocol[], name: string | undefined): BuiltProtocol {
   const found =
     name === undefined
-      ? (protocols.find(({ kind }) => kind === "resonance") ?? protocols[0])
+      ? (protocols.find(({ kind }) => isResonance(kind)) ?? protocols[0])
       : protocols.find((protocol) => protocol.name === name);
   if (found !== undefined) return found;
   const names = protocols.map((protocol) => protocol.name);

@@ -1,4 +1,5 @@
 /** The protocol kinds `program` and `firmware`, which run the code that their settings name. */
+
 import { basename } from "node:path";
 import { flag, type GuestKind, real, setting } from "../../../../models/base/parameters.ts";
 import {
@@ -8,6 +9,7 @@ import {
   workloadNotes,
 } from "../../../../sim/protocol/custom/workload-codec.ts";
 import { defineProtocol, ProtocolSettingError } from "../../../../sim/protocol/framework/protocol-model.ts";
+import { USER_CODE_PROFILE } from "../../../../sim/protocol/framework/protocol-profile.ts";
 import type { CustomKindEntry } from "../../../scenario/custom-kinds.ts";
 import { FIRMWARE_FACTS, FIRMWARE_PARAMETERS, loadFirmware } from "./firmware/load-firmware.ts";
 import { firmwareOf, programOf } from "./guest-code.ts";
@@ -39,6 +41,8 @@ const FREE_CODE_NOTE = "Its code takes no simulated time or energy to compute, a
 const program = defineProtocol({
   ...common,
   summary: "Runs an unmodified Node.js program on each node.",
+  profile: { ...USER_CODE_PROFILE, transport: "sockets" },
+  route: () => "ip",
   parameters: {
     program: { type: "file", guest: "program", doc: "The nodes' program, in TypeScript or JavaScript." },
     gatewayProgram: { type: "file", guest: "program", doc: "The gateways' program, if it differs.", optional: true },
@@ -64,6 +68,8 @@ const program = defineProtocol({
 const firmware = defineProtocol({
   ...common,
   summary: "Runs WebAssembly firmware on each node.",
+  profile: USER_CODE_PROFILE,
+  route: () => "undeclared",
   parameters: {
     firmware: { type: "file", guest: "firmware", doc: "The nodes' firmware." },
     gatewayFirmware: { type: "file", guest: "firmware", doc: "The gateways' firmware, if it differs.", optional: true },

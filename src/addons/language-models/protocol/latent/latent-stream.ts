@@ -286,6 +286,15 @@ export const latentStream = defineProtocol({
   summary: "Sends a hidden state for every sample, as a stream of V-Frames with retransmission, parity, or both.",
   source: "ryssroad/resonant.layer-chan.tun: pipeline inference, sessions, V-Frames; parity from its road map",
   parameters,
+  profile: { transport: "v-streams", dissector: "resonance" },
+  route: () => "tree",
+  inactiveSettings: ({ retransmit, transport }) => [
+    [
+      !retransmit && transport === "udp",
+      ["answerAfter", "retryAfter", "attempts"],
+      "nothing is retransmitted (retransmit: false)",
+    ],
+  ],
   build,
   notes,
   diagnosticTraits: (settings, context) => ({

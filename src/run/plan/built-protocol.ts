@@ -7,6 +7,7 @@ import type { ProtocolTraits } from "../../../sim/protocol/framework/protocol-tr
 import type { PhaseSettings } from "../../../sim/protocol/resonance/phase-locking/settings.ts";
 import type { EquippedProtocol } from "../../../sim/protocol-world-spec.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
+import type { Settings } from "../../scenario/resolved.ts";
 import type { NodeDiagnostic } from "../base/diagnosis.ts";
 import type { ProtocolWorld } from "./protocol-world.ts";
 import type { TextCosts } from "./text-cost.ts";
@@ -46,3 +47,11 @@ export interface BuiltProtocol extends ProtocolWorld {
   /** Mid-run changes, in time order. */
   readonly changes: readonly WorldChange[];
 }
+
+/** The settings from which a protocol is built. */
+export type ProtocolSettings = Pick<Settings, "protocols" | "encoder" | "outOfRange" | "oversizedMessages">;
+
+export type ProtocolEntry = Settings["protocols"][string];
+
+/** The notes and warnings on one topic. */
+export type Remarks = Pick<BuiltProtocol, "notes" | "diagnostics">;

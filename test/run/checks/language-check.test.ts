@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { languageNotes } from "../../../src/run/build/protocol.ts";
+import { languageNotes } from "../../../src/run/checks/text-language.ts";
 
 it("notes an encoder's language, and warns if texts appear to be in another", () => {
   const english = { language: "English" };

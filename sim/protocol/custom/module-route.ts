@@ -18,7 +18,7 @@ export function moduleRoute(
   const { needs = declared, usesDatagrams, streamPort, usesPhy, drivesRadio } = earlyTraits(traitsIn, site);
   if (usesPhy || (drivesRadio && site.isRadioDrivable)) return undefined;
   if (usesDatagrams || streamPort !== undefined || needs?.streams) return "ip";
-  if (needs === undefined) return "undeclared";
+  if (!needs) return "undeclared";
   if (needs.routes) return "tree";
   return needs.broadcast ? "flood" : undefined;
 }

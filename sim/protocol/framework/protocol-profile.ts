@@ -57,7 +57,7 @@ export const USER_CODE_PROFILE: ProtocolProfile = {
  * - `ip`: in IP packets, which the network routes.
  * - `tree`: hop by hop, along the network's routes.
  * - `flood`: by broadcast, without routes.
- * - `undeclared`: a user's code does not say. It gets routes, and may not use them.
+ * - `undeclared`: a user's module does not say. It gets routes, and may not use them.
  */
 export type MessageRoute = "ip" | "tree" | "flood" | "undeclared";
 

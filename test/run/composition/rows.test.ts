@@ -1,3 +1,4 @@
+import { describeRouteSite, findProtocol } from "../../../src/scenario/protocol-profile.ts";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -37,11 +38,16 @@ describe("the stored rows", () => {
     expect(parts.sort((a, b) => a - b)).toEqual(Array.from({ length: PARTS }, (_, index) => index + 1));
   });
 
-  it("have only built-in protocols that declare their needs", () => {
+  it("have only built-in protocols that declare their needs, and whose stated route suits those", () => {
     for (const [row] of Map.groupBy(rows, ({ protocol }) => protocol).values()) {
       const { scenario, text } = loadScenario(fileOf(scenarioOf(row)));
       const [{ protocol }] = build(scenario, text).protocols;
       expect(protocol.needs !== undefined, row.protocol).toBe("kind" in protocolOf(row));
+      if (protocol.needs === undefined || protocol.usesLorawan) continue;
+      const [entry] = Object.values(scenario.settings.protocols);
+      const route = findProtocol(entry.kind).route(entry, describeRouteSite(scenario.settings));
+      const { routes, broadcast } = protocol.needs;
+      expect(route === "ip" || route === "tree", row.protocol).toBe(routes === true && !broadcast);
     }
   });
 });

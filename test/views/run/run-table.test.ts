@@ -213,16 +213,17 @@ describe("colour", () => {
 });
 
 describe("the reference protocol", () => {
-  const reference = (...names: string[]) => {
-    const protocols = Object.fromEntries(names.map((name) => [name, sample.protocols.mqtt!]));
+  const reference = (kinds: { [name: string]: string }) => {
+    const entries = Object.entries(kinds).map(([name, kind]) => [name, { ...sample.protocols.mqtt!, kind }]);
+    const protocols = Object.fromEntries(entries);
     return metricsTable({ ...sample, protocols })
       .columns.find(({ title }) => title.includes("÷"))!
       .title.split("÷ ")[1];
   };
 
-  it("is mqtt, else send-all, else the first", () => {
-    expect(reference("a", "send-all", "mqtt")).toBe("mqtt");
-    expect(reference("a", "send-all")).toBe("send-all");
-    expect(reference("a", "b")).toBe("a");
+  it("is plain MQTT, else send-all, else the first, whatever the rows are called", () => {
+    expect(reference({ a: "coap", b: "send-all", c: "mqtt" })).toBe("c");
+    expect(reference({ mqtt: "coap", b: "send-all" })).toBe("b");
+    expect(reference({ a: "coap", b: "deadband" })).toBe("a");
   });
 });

@@ -69,7 +69,8 @@ const firmware = defineProtocol({
   ...common,
   summary: "Runs WebAssembly firmware on each node.",
   profile: USER_CODE_PROFILE,
-  route: () => "undeclared",
+  // Only its file tells whether it has a MAC of its own, and the loader has not read that.
+  route: () => undefined,
   parameters: {
     firmware: { type: "file", guest: "firmware", doc: "The nodes' firmware." },
     gatewayFirmware: { type: "file", guest: "firmware", doc: "The gateways' firmware, if it differs.", optional: true },

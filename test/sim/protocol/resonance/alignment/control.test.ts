@@ -52,10 +52,9 @@ describe("alignment with nobody", () => {
     expect(() => resultOf(`{ with: nobody, ${key}: ${value} }`)).toThrow(expect.objectContaining({ path }));
   });
 
-  it("is refused by the preset that is called aligned", () => {
-    const path = ["protocols", "p", "alignment", "with"];
-    const preset = `protocols.p={ kind: resonance-aligned, alignment: ${CONTROL} }`;
-    expect(() => runText(SCENARIO, [preset])).toThrow(expect.objectContaining({ path }));
+  it("is the same under the preset that is called aligned", () => {
+    const preset = resultOf(CONTROL, "protocols.p.kind=resonance-aligned", "protocols.p.vector=trit5");
+    expect(preset.digest).toBe(resultOf(CONTROL).digest);
   });
 
   it("accepts a written default, as resolved scenarios have them, and says that it has no effect", () => {

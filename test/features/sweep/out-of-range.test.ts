@@ -88,8 +88,18 @@ describe("a sweep over distance", () => {
 const far = { count: 2, placement: { kind: "line", spacing: "200 km" } };
 const disconnected = { nodes: { count: 2 }, topology: { kind: "random-geometric", radius: 0.001 } };
 const lpl = { kind: "ieee802154", listening: "lpl" };
-const ON_ANY_RADIO = ["send-all", "resonance-por", "bluetooth-mesh"];
-const USUAL = [...ON_ANY_RADIO, "resonance", "resonance-aligned", "mqtt", "mqtt-sn", "coap", "meshtastic", "meshcore"];
+const ON_ANY_RADIO = ["send-all", "bluetooth-mesh"];
+const USUAL = [
+  ...ON_ANY_RADIO,
+  "resonance",
+  "resonance-por",
+  "resonance-aligned",
+  "mqtt",
+  "mqtt-sn",
+  "coap",
+  "meshtastic",
+  "meshcore",
+];
 
 it.each([
   ["IEEE 802.15.4", { nodes: far, radio: lpl }, USUAL],

@@ -2,8 +2,10 @@
  * No command replaces or removes a file that the user wrote or changed. Every command is listed here, as one that writes or as one that
  * does not. The user's file is planted before the command, while it works, and as an edit of each output.
  */
+import { spawnSync } from "node:child_process";
 import fs, { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
+import { hostname } from "node:os";
 import { basename, dirname, join, relative } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { sha256Hex } from "../../src/run/store/sha256.ts";
@@ -261,7 +263,9 @@ it.each([
 
 it.each([
   ...["csv", "json", "parquet"].map((format) => `results ./swept --out ./o/all.${format}`),
-  ...WRITERS.map(({ line }) => line).filter((line) => /^(run|replay|break-even|page|encoders)|MODEL/.test(line)),
+  ...WRITERS.map(({ line }) => line).filter((line) =>
+    /^(run|sweep|merge|advise|cluster|replay|break-even|page|encoders)|MODEL/.test(line),
+  ),
 ])("`%s` can be repeated without the ledger, as on an earlier release's output, and loses no edit", async (line) => {
   rmSync(out, { recursive: true, force: true });
   await call(line);
@@ -275,4 +279,12 @@ it.each([
     expect([...hashesIn(out).values()]).toContain(sha256Hex(edited));
     expect(isKept(path, edited)).toBe(false);
   }
+});
+
+it("an empty file, as `mktemp` makes it, is replaced, and so are the temporary files of a killed command", async () => {
+  rmSync(out, { recursive: true, force: true });
+  plant("all.csv", "");
+  plant(`.resonance-${hostname()}-${spawnSync(process.execPath, ["-e", ""]).pid}-0-0.part`);
+  expect((await call("results ./swept --out ./o/all.csv")).code).toBe(0);
+  expect([...hashesIn(out).keys()]).toEqual([".resonance.json", "all.csv"]);
 });

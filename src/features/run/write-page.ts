@@ -10,7 +10,7 @@ import {
 } from "../../platform/node/output/managed-files.ts";
 import { type FolderFiles, isPageFile, MANIFEST_FILE, REPORT_FILE } from "../../run/store/result-folder.ts";
 
-const OPTIONS = { writer: "run", remedy: "use a copy of the folder" } as const satisfies OutputOptions;
+const OPTIONS = { writer: "run", remedy: "choose a new name for your version" } as const satisfies OutputOptions;
 
 /**
  * Checks before the drawing that the page could be replaced.

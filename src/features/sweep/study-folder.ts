@@ -58,7 +58,7 @@ export function openStudyStore(folder: string, input?: string): Promise<SweepSto
  */
 export function checkStudyPage(folder: string): void {
   try {
-    checkFiles(folder, [REPORT_FILE, ...listPageFiles(folder)], { remedy: "use a copy of the folder" });
+    checkFiles(folder, [REPORT_FILE, ...listPageFiles(folder)], { remedy: "choose a new name for your version" });
   } catch (error) {
     // A read-only folder still has its conclusion printed, and then fails when the page is written.
     if (!isSystemError(error)) throw error;

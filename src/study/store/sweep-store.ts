@@ -40,9 +40,12 @@ function openSweepDatabase(path: string, access: StoreAccess): DatabaseSync {
     const isEmpty = db.prepare("SELECT 1 FROM sqlite_master LIMIT 1").get() === undefined;
     if (isEmpty && access === "read")
       throw new SweepStoreError(`${path} holds no results yet: run \`resonance sweep\` again.`);
-    if (!isEmpty && (format < 1 || format > STORE_FORMAT))
+    if (format > STORE_FORMAT)
       throw new SweepStoreError(`${path} holds format ${format}; this version reads up to format ${STORE_FORMAT}.`);
-    if (!isEmpty && db.prepare("SELECT 1 FROM sqlite_master WHERE name = 'cell_arms'").get() === undefined)
+    if (
+      !isEmpty &&
+      (format < 1 || db.prepare("SELECT 1 FROM sqlite_master WHERE name = 'cell_arms'").get() === undefined)
+    )
       throw new SweepStoreError(`${path} is not a sweep's database. Move it away, or name another folder.`);
     if (access === "begin") {
       db.exec(`PRAGMA journal_mode = DELETE; BEGIN IMMEDIATE; ${SCHEMA}`);

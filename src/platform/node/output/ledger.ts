@@ -69,7 +69,12 @@ export function writeLedger(folder: string, writer: Writer, files: FileHashes): 
   const parts = readParts(folder);
   if (JSON.stringify(parts[keyOf(writer)]) === JSON.stringify(files)) return;
   const ledger = { about: ABOUT, ...parts, [keyOf(writer)]: files };
-  replaceFile(join(folder, LEDGER_FILE), `${JSON.stringify(ledger, undefined, 2)}\n`);
+  try {
+    replaceFile(join(folder, LEDGER_FILE), `${JSON.stringify(ledger, undefined, 2)}\n`);
+  } catch (error) {
+    // In a shared folder such as /tmp, the ledger can be another user's. The files then stay unrecorded, which is safe.
+    if ((error as NodeJS.ErrnoException).code !== "EPERM") throw error;
+  }
 }
 
 function readParts(folder: string): { readonly [key: string]: FileHashes | undefined } {

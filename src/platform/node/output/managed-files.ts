@@ -11,12 +11,12 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, extname, join } from "node:path";
-import { threadId } from "node:worker_threads";
+import { basename, dirname, extname, join } from "node:path";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type FolderFiles, isInputCopy } from "../../../run/store/result-folder.ts";
 import { makeFolder, renamePath } from "../fs-helpers.ts";
 import { systemReason } from "../system-reason.ts";
+import { draftFile, prepareDrafts } from "./drafts.ts";
 import { type FileHashes, hashOf, judgeFile, readLedger, type Writer, writeLedger } from "./ledger.ts";
 import { deriveLedger } from "./unrecorded-files.ts";
 import { FolderError } from "./write-errors.ts";
@@ -72,17 +72,27 @@ export function checkFiles(folder: string, paths: readonly string[], options: Ou
   const foreign = targets.filter((path) => judgeFile(folder, path, ledger) === "foreign");
   if (foreign.length > 0)
     throw new FolderError(
-      `${describeObstacle(folder, foreign)} Move ${foreign.length === 1 ? "it" : "them"} away, or ${remedy}.`,
+      `${describeObstacle(folder, foreign, ledger)} Move ${foreign.length === 1 ? "it" : "them"} away, or ${remedy}.`,
     );
   let existing = folder;
   while (!existsSync(existing) && existing !== dirname(existing)) existing = dirname(existing);
   accessSync(existing, constants.W_OK);
 }
 
-/** Names the files that are in the way. */
-export function describeObstacle(folder: string, foreign: readonly string[]): string {
-  const files = foreign.map((path) => join(folder, path)).map((file) => (isFolder(file) ? `the folder ${file}` : file));
-  return `Nothing was replaced: this command did not write ${shortList(files, 3)}, or ${files.length === 1 ? "it was" : "they were"} changed since.`;
+/** Names the files that are in the way, and why they are. */
+export function describeObstacle(folder: string, foreign: readonly string[], ledger: FileHashes): string {
+  const list = (paths: readonly string[]): string =>
+    shortList(paths.map((path) => (isFolder(join(folder, path)) ? "the folder " : "") + join(folder, path)));
+  const { changed, other } = Object.groupBy(foreign, (path) => (Object.hasOwn(ledger, path) ? "changed" : "other"));
+  const reasons = [
+    ...(changed
+      ? [
+          `${list(changed)} ${changed.length === 1 ? "has" : "have"} changed since resonance wrote ${changed.length === 1 ? "it" : "them"}`,
+        ]
+      : []),
+    ...(other ? [`this command did not write ${list(other)}`] : []),
+  ];
+  return `Nothing was replaced: ${reasons.join(", and ")}.`;
 }
 
 /**
@@ -93,7 +103,7 @@ export function writeManaged(folder: string, files: FolderFiles, options: Output
   const paths = Object.keys(files).filter((path) => !isInput(folder, path, options.input));
   const drafts: { [path: string]: string } = {};
   try {
-    makeFolder(folder);
+    prepareDrafts(folder);
     for (const path of paths) {
       drafts[path] = draftFile(folder);
       writeFileSync(drafts[path], files[path]);
@@ -102,13 +112,6 @@ export function writeManaged(folder: string, files: FolderFiles, options: Output
   } finally {
     for (const draft of Object.values(drafts)) rmSync(draft, { force: true });
   }
-}
-
-let draftCount = 0;
-
-/** A name for a temporary file, which no other process or thread uses. */
-export function draftFile(folder: string): string {
-  return join(folder, `.resonance-${process.pid}-${threadId}-${draftCount++}.part`);
 }
 
 /**
@@ -133,15 +136,18 @@ function replaceOwnFiles(folder: string, drafts: DraftFiles, options: OutputOpti
   const hashes = Object.fromEntries(paths.map((path) => [path, [hashOf(drafts[path])]]));
   const ledger = openLedger(folder, options, paths);
   const { foreign = [], unverified = [] } = Object.groupBy(paths, (path) => judgeFile(folder, path, ledger));
-  if (foreign.length > 0) throw new FolderError(describeObstacle(folder, foreign));
+  if (foreign.length > 0) throw new FolderError(describeObstacle(folder, foreign, ledger));
   for (const path of paths) makeFolder(dirname(join(folder, path)));
-  const differing = unverified.filter((path) => hashOf(join(folder, path)) !== hashes[path][0]);
-  keepEarlier(folder, differing, onNote);
+  const isWorthKeeping = (path: string): boolean =>
+    statSync(join(folder, path)).size > 0 && hashOf(join(folder, path)) !== hashes[path][0];
+  keepEarlier(folder, unverified.filter(isWorthKeeping), onNote);
   // Both contents are accepted meanwhile, so that the ledger stays valid if the process dies.
   const both = paths.map((path) => [path, [...new Set([...(ledger[path] ?? []), ...hashes[path]])]]);
   writeLedger(folder, writer, { ...ledger, ...Object.fromEntries(both) });
   for (const path of paths) renamePath(drafts[path], join(folder, path));
-  writeLedger(folder, writer, { ...readLedger(folder, writer), ...hashes });
+  // Another process may have added its files meanwhile.
+  const present = Object.entries(readLedger(folder, writer) ?? {}).filter(([path]) => existsSync(join(folder, path)));
+  writeLedger(folder, writer, { ...Object.fromEntries(present), ...hashes });
 }
 
 /** The error for a finished output that could not take its place in `target`, and is in `kept` instead. */
@@ -167,8 +173,15 @@ export function keepEarlier(
   const kept = join(folder, EARLIER_FOLDER);
   for (const path of paths) moveFile(join(from, path), unusedPath(join(kept, path)));
   onNote?.(
-    `Moved to ${kept}, since no record shows whether you changed them: ${shortList(paths, 3)}. You can delete that folder.`,
+    `Moved to ${kept}, since no record shows whether you changed them: ${shortList(paths, 3)}. If you did not, you can delete that folder.`,
   );
+}
+
+/** Copies a file whose content is about to be discarded to {@link EARLIER_FOLDER} beside it, and returns the copy's path. */
+export function keepCopy(file: string): string {
+  const copy = unusedPath(join(dirname(file), EARLIER_FOLDER, basename(file)));
+  cpSync(file, copy);
+  return copy;
 }
 
 /** Copies a folder into the first unused numbered one below `archive`, and returns that. */

@@ -1,11 +1,13 @@
 /** Writes one file that the user names, such as `results --out all.csv`. The ledger beside it records it. */
-import { closeSync, fstatSync, openSync, readFileSync, readSync, rmSync, writeFileSync } from "node:fs";
+
+import { closeSync, fstatSync, openSync, readFileSync, readSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
-import { makeFolder, resolveLinks } from "../fs-helpers.ts";
+import { resolveLinks } from "../fs-helpers.ts";
 import { systemReason } from "../system-reason.ts";
 import { tryRead } from "../try-read.ts";
-import { checkFiles, draftFile, type OutputOptions, placeFiles, unusedPath } from "./managed-files.ts";
+import { draftFile, prepareDrafts } from "./drafts.ts";
+import { checkFiles, type OutputOptions, placeFiles, unusedPath } from "./managed-files.ts";
 import { FolderError, isSystemError } from "./write-errors.ts";
 
 export interface FileOptions extends Required<Pick<OutputOptions, "writer">>, Pick<OutputOptions, "remedy" | "onNote"> {
@@ -24,6 +26,9 @@ const END_BYTES = 4096;
  */
 export function checkFile(file: string, options: FileOptions): void {
   try {
+    const stats = statSync(file, { throwIfNoEntry: false });
+    if (stats && !stats.isFile() && !stats.isDirectory())
+      throw new FolderError(`${file} is a device or a pipe. Name an ordinary file.`);
     const target = followLink(file);
     checkFiles(dirname(target), [basename(target)], toOutputOptions(options));
   } catch (error) {
@@ -43,7 +48,7 @@ export async function writeFile(
   let draft: string | undefined;
   try {
     const target = followLink(file);
-    makeFolder(dirname(target));
+    prepareDrafts(dirname(target));
     draft = draftFile(dirname(target));
     {
       await using handle = await open(draft, "w");
@@ -85,7 +90,8 @@ function toOutputOptions({ signature, ...options }: FileOptions): OutputOptions 
   return {
     remedy: "name another file",
     ...options,
-    isEarlierOutput: (file) => signature?.test(readEnds(file)) ?? false,
+    // An empty file, as `mktemp` makes it, has nothing to lose.
+    isEarlierOutput: (file) => statSync(file).size === 0 || (signature?.test(readEnds(file)) ?? false),
   };
 }
 

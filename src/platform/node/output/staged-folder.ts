@@ -18,6 +18,7 @@ import { CAPTURE_FOLDER, type FolderFiles } from "../../../run/store/result-fold
 import { makeFolder, renamePath, resolveLinks } from "../fs-helpers.ts";
 import { systemReason } from "../system-reason.ts";
 import { tryRead } from "../try-read.ts";
+import { isDead, type Owner } from "./drafts.ts";
 import { hashOf, judgeFile, LEDGER_FILE, type Writer, writeLedger } from "./ledger.ts";
 import {
   checkFiles,
@@ -39,11 +40,6 @@ import { FolderError } from "./write-errors.ts";
 const OLD_SUFFIX = "-old";
 /** The file that identifies the process using a staging folder. */
 const OWNER_FILE = ".draft";
-
-interface Owner {
-  readonly host: string;
-  readonly pid: number;
-}
 
 /** The content of {@link OWNER_FILE} for this process. */
 export function ownerMark(): string {
@@ -81,17 +77,6 @@ function readOwner(folder: string): Owner | undefined {
   return tryRead(() => JSON.parse(readFileSync(join(folder, OWNER_FILE), "utf8")) as Owner);
 }
 
-/** Whether the owner is a process on this host that has exited. */
-function isDead(owner: Owner | undefined): boolean {
-  if (owner === undefined || owner.host !== hostname() || !Number.isInteger(owner.pid) || owner.pid <= 0) return false;
-  try {
-    process.kill(owner.pid, 0);
-    return false;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "ESRCH";
-  }
-}
-
 /** A temporary folder next to the target. */
 export interface StagingFolder {
   /** The target as the user named it. */
@@ -112,7 +97,7 @@ export function reserveFolder(folder: string): StagingFolder {
   if (folder === "") throw new FolderError("The results folder name is empty.");
   return createStaging(folder, (target) => {
     if (statSync(target, { throwIfNoEntry: false })?.isDirectory()) clearLeftovers(join(target, CAPTURE_FOLDER));
-    requireReplaceable(folder, " Move such files away, or name another folder.");
+    requireReplaceable(folder, " A run needs a folder of its own: move such files out of it, or name another folder.");
   });
 }
 
@@ -236,7 +221,7 @@ function requireReplaceable(folder: string, remedy = ""): void {
   const foreign = listFiles(folder).filter(
     (path) => !isKeptEarlier(path) && judgeFile(folder, path, ledger) === "foreign",
   );
-  if (foreign.length > 0) throw new FolderError(describeObstacle(folder, foreign) + remedy);
+  if (foreign.length > 0) throw new FolderError(describeObstacle(folder, foreign, ledger) + remedy);
 }
 
 const isKeptEarlier = (path: string): boolean => path.startsWith(`${EARLIER_FOLDER}/`);

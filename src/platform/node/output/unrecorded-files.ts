@@ -1,10 +1,12 @@
 /** Derives a ledger for a result folder without one: an earlier release wrote it, or it was copied without its hidden files. */
-import { existsSync, readFileSync } from "node:fs";
+
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHART_IDS } from "../../../../reports/charts/chart.ts";
 import {
   CAPTURE_FOLDER,
   CAPTURE_INDEX_FILE,
+  CHARTS_FOLDER,
   chartFile,
   DISSECTOR_FILE,
   LOG_FILE,
@@ -12,7 +14,8 @@ import {
   REPORT_FILE,
 } from "../../../run/store/result-folder.ts";
 import { isStoreFile, RESULTS_FILE } from "../../../study/store/store-file.ts";
-import { STUDY_FILES } from "../../../study/store/study-files.ts";
+import { STUDY_FILES, TUNED_FILE } from "../../../study/store/study-files.ts";
+import { withSlashes } from "../display-path.ts";
 import { tryRead } from "../try-read.ts";
 import { type FileHashes, readLedger, type Writer } from "./ledger.ts";
 
@@ -43,9 +46,17 @@ function deriveForCaptures(folder: string): FileHashes {
   );
 }
 
+/** What only some sweeps write, or `advise` and `cluster`. */
+const FURTHER_STUDY_FILES = [
+  ...[TUNED_FILE, "example-run.json.gz", "broken.json"],
+  ...["first-look.yaml", "what-if.yaml", "others.yaml", "advice.json", "answers.txt"],
+];
+
 function deriveForSweep(folder: string): FileHashes {
   const hasResults = [".", "first-look"].some((inner) => isStoreFile(join(folder, inner, RESULTS_FILE)));
-  return hasResults ? withoutHashes(folder, [...STUDY_FILES, "first-look.yaml", "what-if.yaml", "advice.json"]) : {};
+  if (!hasResults) return {};
+  const charts = globSync(`${CHARTS_FOLDER}/*.{svg,png}`, { cwd: folder }).map(withSlashes);
+  return withoutHashes(folder, [...STUDY_FILES, ...FURTHER_STUDY_FILES, ...charts]);
 }
 
 function withoutHashes(folder: string, paths: readonly string[]): FileHashes {

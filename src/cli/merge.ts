@@ -71,7 +71,7 @@ function missingSentences({ gaps }: MergeResult, advice: string): readonly strin
 function differenceSentences({ differences }: Pick<MergeResult, "differences">): readonly string[] {
   const more = differences.length - MAX_DIFFERENCES_SHOWN;
   return [
-    "Results differ between machines: the same settings, seed and code gave different digests. These results count as failed, and `resonance sweep` simulates them again.",
+    "Results differ between machines, or a module has read other data: the same settings, seed and code gave different digests. These results count as failed, and `resonance sweep` simulates them again.",
     ...differences
       .slice(0, MAX_DIFFERENCES_SHOWN)
       .map(

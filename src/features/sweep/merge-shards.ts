@@ -16,6 +16,7 @@ import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, SEARCH_FOLDER } from "../../study/store/study-files.ts";
 import { type PlanProgress, type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
 import { openResults } from "../stored-sweep/index.ts";
+import { requireSameModules } from "./module-runs.ts";
 import { checkStudyFolder, openStudyStore, removeOutdated } from "./study-folder.ts";
 
 export interface MergeResult {
@@ -49,6 +50,7 @@ export async function mergeShards(
     if (first === undefined) throw new SweepStoreError("There is nothing to merge: name the folders of the shards.");
     for (const { store } of shards) checkPlan(store);
     for (const other of others) requireSameStudy(first, other);
+    requireSameModules(shards);
     checkStudyFolder(out);
     const target = await openStudyStore(out);
     try {

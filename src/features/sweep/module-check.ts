@@ -3,63 +3,78 @@
  * stored runs, it repeats one for each module, and discards that module's runs if the result differs.
  */
 import { formatCountOf } from "../../../models/base/number-format.ts";
-import { findCustomKindUses } from "../../scenario/custom-modules.ts";
+import { keepCopy } from "../../platform/node/output/managed-files.ts";
 import type { JobBase, JobContext, SimulationOutcome } from "../../study/job.ts";
-import type { Executor } from "../../study/runner.ts";
-import { isRepetition, type StoredArm, type StoredResult, StoredRuns } from "../../study/store/stored-runs.ts";
+import { isRepetition, type StoredResult, StoredRuns } from "../../study/store/stored-runs.ts";
 import { type SweepStore, SweepStoreError } from "../../study/store/sweep-store.ts";
+import {
+  HIDDEN_INPUTS,
+  listModules,
+  type ModuleRunOptions,
+  type ModuleUse,
+  simulateArm,
+  toArmJob,
+} from "./module-runs.ts";
 
-export interface ModuleCheckOptions {
-  readonly executor: Executor;
-  readonly signal?: AbortSignal | undefined;
+export interface ModuleCheckOptions extends ModuleRunOptions {
   readonly onNote?: ((sentence: string) => void) | undefined;
 }
 
-/** Checks the runs that a store holds when this is created. Each module is checked once, even if the store is opened again. */
+/** Checks the runs that a store holds when this is created. No check is made twice, even if the store is opened again. */
 export class ModuleCheck {
   readonly #runs: StoredRuns;
-  /** By the name of the module's kind. Each tells whether runs were discarded. */
-  readonly #checks = new Map<string, Promise<boolean>>();
+  /** The checks by what they cover. */
+  readonly #checks = new Map<string, Promise<void>>();
+  /** The modules whose stored runs were discarded. */
+  readonly #stale = new Set<string>();
+  #copy: string | undefined;
 
   constructor(store: SweepStore, code: string) {
     this.#runs = new StoredRuns(store, code);
   }
 
   /**
-   * Checks the modules of a store's plan, whose stored settings must be this sweep's own.
+   * Checks each module of a store's plan with each of its settings, since those may select its data. The stored settings must be this
+   * sweep's own.
    * @returns whether runs were discarded
+   * @throws {SweepStoreError} if a run fails now; or the signal's reason
    */
   async checkPlan(store: SweepStore, context: JobContext, options: ModuleCheckOptions): Promise<boolean> {
-    let hasDiscarded = false;
-    for (const { scenarioJson, ...arm } of this.#runs.listArms(store, { isPlanned: true })) {
-      const job = { ...context, scenarioJson, scenarioIndex: 0, arms: [arm] };
-      if (await this.checkArm(store, job, "run", options)) hasDiscarded = true;
-    }
-    return hasDiscarded;
+    const staleBefore = this.#stale.size;
+    const arms = this.#runs.listArms(store, { isPlanned: true });
+    const checks = arms.map((arm) => this.#check(store, toArmJob(arm, context), "run", options));
+    // The store must stay open until all have ended.
+    await Promise.allSettled(checks);
+    await Promise.all(checks);
+    return this.#stale.size > staleBefore;
   }
 
   /**
-   * Checks the modules of a job's one arm, if that has a stored run.
-   * @param kind of the jobs that the store's results came from
-   * @returns whether runs were discarded
-   * @throws {SweepStoreError} if the run fails now; or the signal's reason
+   * Checks the modules of a search's candidate, if that has a stored run. Each module is checked once: every candidate has other
+   * settings, and a sweep confirms the chosen ones.
+   * @throws as {@link checkPlan}
    */
-  async checkArm(
+  checkCandidate(store: SweepStore, job: Omit<JobBase, "seed">, options: ModuleCheckOptions): Promise<void> {
+    return this.#check(store, job, "trial", options);
+  }
+
+  async #check(
     store: SweepStore,
     job: Omit<JobBase, "seed">,
     kind: "run" | "trial",
     options: ModuleCheckOptions,
-  ): Promise<boolean> {
+  ): Promise<void> {
+    const keyOf = ({ name, settings }: ModuleUse): string => (kind === "run" ? `${name} ${settings}` : name);
     const modules = listModules({ ...job.arms[0], scenarioJson: job.scenarioJson });
-    const unchecked = modules.filter((name) => !this.#checks.has(name));
+    const unchecked = modules.filter((use) => !this.#checks.has(keyOf(use)));
     const stored = unchecked.length > 0 ? this.#runs.findOldest(store, job.arms[0].key) : undefined;
     if (stored !== undefined) {
-      const outcome = simulate({ ...job, seed: stored.seed }, kind, options);
-      const check = outcome.then((repeated) => this.#discardIfStale(store, stored, repeated, unchecked, options));
-      for (const name of unchecked) this.#checks.set(name, check);
+      const names = [...new Set(unchecked.map(({ name }) => name))];
+      const outcome = simulateArm({ ...job, seed: stored.seed }, kind, options);
+      const check = outcome.then((repeated) => this.#discardIfStale(store, stored, repeated, names, options));
+      for (const use of unchecked) this.#checks.set(keyOf(use), check);
     }
-    const discards = await Promise.all(modules.map((name) => this.#checks.get(name)));
-    return stored !== undefined && discards.includes(true);
+    await Promise.all(modules.map((use) => this.#checks.get(keyOf(use))));
   }
 
   #discardIfStale(
@@ -68,38 +83,23 @@ export class ModuleCheck {
     repeated: SimulationOutcome,
     modules: readonly string[],
     { onNote }: ModuleCheckOptions,
-  ): boolean {
+  ): void {
+    if (modules.every((name) => this.#stale.has(name))) return;
     const subject = `A stored run with ${modules.length === 1 ? "the module" : "the modules"} ${modules.join(", ")} (seed ${stored.seed})`;
     // The cause may pass, so the stored runs stay.
     if ("failure" in repeated)
       throw new SweepStoreError(
         `${subject} fails when it is repeated, so the folder's runs were not reused: ${repeated.failure}`,
       );
-    if (isRepetition(store, stored, repeated)) return false;
-    const stale = this.#runs.listArms(store).filter((arm) => listModules(arm).some((name) => modules.includes(name)));
-    const count = this.#runs.delete(store, stale);
+    if (isRepetition(store, stored, repeated)) return;
+    for (const name of modules) this.#stale.add(name);
+    this.#copy ??= keepCopy(store.path);
+    const arms = this.#runs
+      .listArms(store)
+      .filter((arm) => listModules(arm).some(({ name }) => modules.includes(name)));
+    const count = this.#runs.delete(store, arms);
     onNote?.(
-      `${subject} gives another result when it is repeated. A data file or other input that a module reads has changed, or the module is not deterministic. The sweep starts over for such runs, and has discarded ${formatCountOf(count, "stored run")}.`,
+      `${subject} gives another result when it is repeated, probably because ${HIDDEN_INPUTS} has changed. The sweep has discarded ${formatCountOf(count, "such run")}, and starts them over. To get them back, copy ${this.#copy} over ${store.path}.`,
     );
-    return true;
   }
-}
-
-/** The names of an arm's modules. It loads none. */
-function listModules({ scenarioJson, protocol, entry }: StoredArm): readonly string[] {
-  const settings = { ...JSON.parse(scenarioJson), protocols: { [protocol]: JSON.parse(entry) } };
-  return [...new Set(findCustomKindUses(settings).map(({ name }) => name))];
-}
-
-async function simulate(
-  job: JobBase,
-  kind: "run" | "trial",
-  { executor, signal = new AbortController().signal }: ModuleCheckOptions,
-): Promise<SimulationOutcome> {
-  const outcome =
-    kind === "run"
-      ? (await executor.run({ ...job, kind }, signal))?.[0].outcomes[0]
-      : (await executor.run({ ...job, kind, eventLimit: undefined }, signal))?.outcome;
-  signal.throwIfAborted();
-  return outcome!;
 }

@@ -66,6 +66,14 @@ export class StoredRuns {
   }
 }
 
+/** The arms of a store's plan, in its order. */
+export function listPlannedArms(store: SweepStore): readonly StoredArm[] {
+  return store
+    .statement(`SELECT a.id, a.key, a.protocol, a.kind, a.entry, w.settings scenarioJson
+      FROM cell_arms m JOIN arms a ON a.id = m.arm JOIN worlds w ON w.id = a.world ORDER BY m.cell, m.place`)
+    .all() as unknown as StoredArm[];
+}
+
 /** Whether a run has the stored digest and metrics. The digest alone would miss a change of energy or lifetime. */
 export function isRepetition(
   store: SweepStore,

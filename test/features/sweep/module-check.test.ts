@@ -1,5 +1,5 @@
 /** A sweep reuses no stored run that its modules would not repeat. Here they read their data by a path, which no cache key covers. */
-import { rmSync } from "node:fs";
+import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { calledIn } from "../../cli/call.ts";
@@ -81,4 +81,48 @@ it("a module that fails now stops the sweep, and its stored runs stay", async ()
   rmSync(join(folder, "data.json"));
   expect((await calledIn(folder, "sweep", "./protocol.yaml", "--seeds", "2", "--out", "./failing")).code).toBe(2);
   expect((await calledIn(folder, "results", "./failing")).stdout).toBe(before.results.rows[0]);
+});
+
+it("the discarded runs can be restored", async () => {
+  setData(0.1);
+  const before = await sweep("sensor", "restored", 2);
+  setData(2);
+  await sweep("sensor", "restored", 2);
+  setData(0.1);
+  cpSync(join(folder, "restored/earlier-files/results.sqlite"), join(folder, "restored/results.sqlite"));
+  expect(await sweep("sensor", "restored", 2)).toEqual(before);
+});
+
+it("a change of the data that only one value of a module's setting reads is noticed", async () => {
+  write(
+    "sites.ts",
+    `${READ}
+    import { defineSensor } from "resonance-sim/models";
+    export default defineSensor({ summary: "Noise.", source: "made up",
+      parameters: { site: { type: "text", doc: "Whose data.", default: "noise" } },
+      node({ normal }, { site }) {
+        const noise = data()[site];
+        return () => 4 + noise * normal();
+      } });`,
+  );
+  write(
+    "sites.yaml",
+    `${SITE}sensor: { from: ./sites.ts, every: 1 min }\nprotocols: { deadband: { delta: 0.3 } }\nsweep: { sensor.site: [noise, level] }\n`,
+  );
+  setData(0.1, 0.1);
+  await sweep("sites", "sites", 2);
+  setData(0.1, 2);
+  expect(await sweep("sites", "sites", 3)).toEqual({ ...(await sweep("sites", "sites-fresh", 3)), discarded: [4] });
+});
+
+it.each([
+  [1, 0],
+  [2, 2],
+])("shards whose module read the levels 1 and %d are merged with the exit code %d", async (level, code) => {
+  const shards = [1, 2].map((part) => `./shard-${level}-${part}`);
+  for (const [at, shard] of shards.entries()) {
+    setData(0.1, at === 0 ? 1 : level);
+    await calledIn(folder, "sweep", "./protocol.yaml", "--seeds", "2", "--shard", `${at + 1}/2`, "--out", shard);
+  }
+  expect((await calledIn(folder, "merge", `./merged-${level}`, ...shards)).code).toBe(code);
 });

@@ -130,10 +130,9 @@ export class TrialRunner {
     if (stored === undefined) return { failure: "the scenario refuses these settings", isRefused: true };
     const [arm] = stored.planned.arms;
     const seeds = this.seeds.slice(firstSeed, firstSeed + request.seeds);
-    await this.#moduleCheck.checkArm(
+    await this.#moduleCheck.checkCandidate(
       this.#file,
       toJobBase(this.#plan, stored.planned, seeds[0], this.#options.code),
-      "trial",
       this.#options,
     );
     let runs = this.#read(arm.key, seeds);

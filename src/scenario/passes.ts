@@ -17,11 +17,13 @@ import { expandProtocols, expandShortForm, expandSite } from "./short-forms.ts";
 import { applyTuneDefaults } from "./tune/tune-defaults.ts";
 import type { InvalidSetting, SettingPath } from "./value-error.ts";
 
-/** What only a scenario's input files tell. */
+/** What only a scenario's input files tell, or an earlier load. */
 export interface SuppliedFacts {
   /** Settings under `nodes`. */
   readonly nodes?: FreeSettings | undefined;
   readonly sensors?: readonly SensorFacts[] | undefined;
+  /** By row, the most dimensions that cost no further frame. */
+  readonly sizesWithinFrames?: ReadonlyMap<string, number>;
 }
 
 /** A scenario between its file and the decoder. */
@@ -113,7 +115,7 @@ const PASSES: { readonly [name: string]: Pass } = {
     // Like a written one, the common link must reach the protocols that have a radio of their own.
     for (const { path, value } of draft.derived.filter(({ path }) => path.startsWith("radio.")))
       draft.written = withValue(draft.written, path.split("."), value);
-    const vectors = deriveVectors(site, deadbands);
+    const vectors = deriveVectors(site, deadbands, draft.supplied.sizesWithinFrames);
     if (Array.isArray(vectors)) return vectors;
     draft.vectors = vectors;
   },

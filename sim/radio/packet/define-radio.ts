@@ -113,6 +113,10 @@ export function defineRadio<const G extends Parameters = Record<never, never>>(
     },
     medium: packetMedium,
     carriesStreams: true,
+    payloadSizesBytes(settings) {
+      const { longestFrameBytes, headerBytes } = figuresAt<PacketFigures>(settings);
+      return [longestFrameBytes - headerBytes];
+    },
     advice: {
       influentialSettings: [
         { path: "radio.linger", change: "a longer one makes each leaf message cost more", favours: FEWER_FRAMES },

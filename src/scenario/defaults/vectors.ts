@@ -111,8 +111,13 @@ export function anchorLevels(site: Site, deadbands: Map<string, WrittenDeadband>
 /**
  * Sizes and packs the vectors of each row of Resonance with `level-hdc`.
  * @param deadbands the thresholds in the sensor's unit. One that a board cannot align is replaced by the next wider one that it can
+ * @param sizesWithinFrames by row, the most dimensions that cost no further frame
  */
-export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband>): FittedVectors | InvalidSetting[] {
+export function deriveVectors(
+  site: Site,
+  deadbands: Map<string, WrittenDeadband>,
+  sizesWithinFrames?: ReadonlyMap<string, number>,
+): FittedVectors | InvalidSetting[] {
   const sizes: { [protocol: string]: readonly number[] } = {};
   const coarser: FittedVectors["coarser"][number][] = [];
   for (const row of site.rows.filter(comparesVectors)) {
@@ -129,7 +134,7 @@ export function deriveVectors(site: Site, deadbands: Map<string, WrittenDeadband
     const isSized = (encoder.dimensions ?? encoder.levels) !== undefined;
     if (!isSized && neededDimensions > DIMENSIONS_MAX) return [tooFine(deadband!, scale!)];
     const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX;
-    const fitted = isSized ? undefined : sizeVector(site, row, scale, limit);
+    const fitted = isSized ? undefined : sizeVector(site, row, scale, limit, sizesWithinFrames?.get(row.name));
     if (scale === undefined) continue;
     const dimensions = fitted ?? Number(encoder.dimensions ?? USUAL_DIMENSIONS_MAX);
     sizes[row.name] = equalSizes(scale, dimensions);
@@ -161,8 +166,17 @@ export function canEqual(encoder: FreeSettings, value: WrittenDeadband["value"])
     : dimensionsFor(scale, STEPS_MIN) <= 2 * scale.steps;
 }
 
-/** Fills in a row's size, and returns it. @param limit the most dimensions that its boards can handle */
-function sizeVector(site: Site, { name }: Row, scale: Scale | undefined, limit: number): number {
+/**
+ * Fills in a row's size, and returns it.
+ * @param limit the most dimensions that its boards can handle
+ * @param withinFrames the size to take, if a larger one costs a further frame
+ */
+function sizeVector(site: Site, { name }: Row, scale: Scale | undefined, limit: number, withinFrames?: number): number {
+  const path = ["protocols", name, "encoder", "dimensions"];
+  if (withinFrames !== undefined) {
+    site.fill(path, withinFrames, "finer steps could take a further frame");
+    return withinFrames;
+  }
   const usual = Math.min(USUAL_DIMENSIONS_MAX, limit);
   const sizes = scale ? STEPS.map((steps) => dimensionsFor(scale, steps)) : [USUAL_DIMENSIONS_MAX];
   const dimensions = sizes.find((size) => size <= usual) ?? Math.min(limit, sizes.at(-1)!);
@@ -170,8 +184,7 @@ function sizeVector(site: Site, { name }: Row, scale: Scale | undefined, limit: 
     dimensions < sizes[0] && limit < USUAL_DIMENSIONS_MAX
       ? "the board's RAM can align no finer steps"
       : "enough steps for the threshold";
-  if (scale !== undefined || dimensions < USUAL_DIMENSIONS_MAX)
-    site.fill(["protocols", name, "encoder", "dimensions"], dimensions, reason);
+  if (scale !== undefined || dimensions < USUAL_DIMENSIONS_MAX) site.fill(path, dimensions, reason);
   return dimensions;
 }
 

@@ -6,7 +6,7 @@ import { findDeadbandThresholds, fitThresholds, type WrittenDeadband } from "./d
 import { deriveDirection, deriveGateways, deriveSettings, deriveWarmup } from "./defaults/derive.ts";
 import { findQuestions, type Question } from "./defaults/questions.ts";
 import { type SensorFacts, Site } from "./defaults/site.ts";
-import { deriveTestAlarms } from "./defaults/test-alarms.ts";
+import { deriveTestAlarms, deriveTestTime } from "./defaults/test-alarms.ts";
 import { anchorLevels, deriveEncoder, deriveVectors, moveBetweenSteps } from "./defaults/vectors.ts";
 import type { FreeSettings, MutableSettings } from "./description.ts";
 import { takeNetworkOverrides } from "./network-overrides.ts";
@@ -131,6 +131,8 @@ const PASSES: { readonly [name: string]: Pass } = {
   },
   // The length of the start-up depends on the radio's mode.
   deriveWarmup: ({ site }) => site && deriveWarmup(site),
+  // The test follows the warm-up.
+  deriveTestTime: ({ site }) => site && deriveTestTime(site),
   // Whether RPL can run depends on the radio's mode.
   applyTuneDefaults(draft) {
     draft.placeholders = applyTuneDefaults(draft.root);

@@ -15,6 +15,7 @@ import type { AlarmLimits, ProtocolContext } from "../../../sim/protocol/framewo
 import { createMedium, findRadio, type MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
+import { testAlarmsOf } from "../../scenario/defaults/test-alarms.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { valueAt } from "../../scenario/shape.ts";
@@ -244,7 +245,7 @@ function populateNetwork(
     return { ...builtFaults, ...applyJoins(markDestroyed(initialNodes, builtFaults.faults), builtFaults.faults) };
   };
   const { listDrawn, diagnostics: faultWarnings, ...ordinary } = populate(durationUs, durationUs);
-  const { testAlarms } = settings.audience;
+  const testAlarms = testAlarmsOf(settings.audience);
   if (testAlarms !== undefined) {
     const rules = buildEvaluationRules(settings.audience, ordinary.nodes, sensing.originals);
     const parents = lazily(() => surveyedParents ?? routingTree({ ...layout, nodes: plan.vertices }).parents);
@@ -282,7 +283,7 @@ function planEvaluation(
   const alike = all.filter(({ sensor }) => (sensor.traffic === undefined) === (main.traffic === undefined));
   const samplePeriodUs = Math.max(main.periodUs, ...alike.map(({ sensor }) => sensor.periodUs));
   const isUntested =
-    settings.audience.testAlarms !== undefined &&
+    testAlarmsOf(settings.audience) !== undefined &&
     disturbances.some(({ startUs }) => startUs > 0) &&
     nodes.every(({ sensor }) => sensor?.tests === undefined);
   const rules = {

@@ -1,4 +1,4 @@
-/** Test alarms: nodes have an alarm when a fault begins, so that a limit on the alarm delay cannot hold because none met the fault. */
+/** Test alarms: nodes have an alarm when a fault begins, so that the alarm delay cannot look short because none met the fault. */
 
 import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { formatNameList } from "../../../models/base/text-format.ts";
@@ -9,19 +9,17 @@ import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import { faultKindName } from "../../../sim/faults/fault-events.ts";
 import { NO_PARENT } from "../../../sim/net/etx-tree.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { AudienceSettings } from "../../scenario/resolved.ts";
+import type { TestAlarmSettings } from "../../scenario/defaults/test-alarms.ts";
 import type { Disturbance } from "../site/faults.ts";
 import { alarmBounds } from "../truth/alarm-intervals.ts";
 import { type EvaluationRules, rulesFor } from "../truth/evaluation-rules.ts";
-
-type TestSettings = NonNullable<AudienceSettings["testAlarms"]>;
 
 /** The site that is tested. */
 export interface TestedSite {
   readonly nodes: readonly NodeSpec[];
   readonly disturbances: readonly Disturbance[];
   readonly rules: EvaluationRules;
-  /** Each node's next hop when the first test begins. */
+  /** Each node's next hop when the first fault is tested. */
   parents(): Int32Array;
   /** The time over which a node's episodes build up; 0 if they jump. */
   riseUsOf(node: number): number;
@@ -33,7 +31,7 @@ interface PlannedTest extends AlarmTest {
 }
 
 /** Adds the test alarms to the true readings of the nodes that have an alarm on a level. */
-export function withTestAlarms(site: TestedSite, settings: TestSettings): readonly NodeSpec[] {
+export function withTestAlarms(site: TestedSite, settings: TestAlarmSettings): readonly NodeSpec[] {
   const { nodes, rules } = site;
   const testable = [...nodes.keys()].filter((node) => {
     const { alarm } = rulesFor(rules, node);
@@ -56,8 +54,8 @@ export function withTestAlarms(site: TestedSite, settings: TestSettings): readon
 /** After a test, its alarm gets this long to clear, or it would hide the next one. Our choice: longer than a usual failover. */
 const CLEARING_US = 10 * 60 * US_PER_S;
 
-/** A fault from the start causes no failover. */
-function planTests({ nodes, disturbances }: TestedSite, { at, lasts }: TestSettings): readonly PlannedTest[] {
+/** A fault from the start causes no failover. The test without a fault gives way to those of faults. */
+function planTests({ nodes, disturbances }: TestedSite, { at, lasts }: TestAlarmSettings): readonly PlannedTest[] {
   const ofFaults = disturbances.flatMap(({ startUs, parts }) => {
     if (startUs === 0 || parts.length === 0) return [];
     const stopped = faultsOfKind(parts, "down").map(({ node }) => node);
@@ -65,13 +63,15 @@ function planTests({ nodes, disturbances }: TestedSite, { at, lasts }: TestSetti
     const fault = stopped.length > 0 ? `${names} down` : faultKindName(parts[0]);
     return { fromUs: startUs, stopped: new Set(stopped), fault };
   });
-  const wanted = [...ofFaults, ...(at === undefined ? [] : [{ fromUs: at, stopped: new Set<number>() }])];
+  const further = at === undefined ? [] : [{ fromUs: at, stopped: new Set<number>() }];
   const tests: PlannedTest[] = [];
-  for (const test of wanted.sort((a, b) => a.fromUs - b.fromUs))
-    if (tests.length === 0 || test.fromUs >= tests.at(-1)!.untilUs + CLEARING_US)
+  for (const test of [...ofFaults.sort(byStart), ...further])
+    if (tests.every(({ fromUs }) => Math.abs(test.fromUs - fromUs) >= lasts + CLEARING_US))
       tests.push({ ...test, untilUs: test.fromUs + lasts });
-  return tests;
+  return tests.sort(byStart);
 }
+
+const byStart = (a: Pick<AlarmTest, "fromUs">, b: Pick<AlarmTest, "fromUs">): number => a.fromUs - b.fromUs;
 
 /** The candidate with the most hops among those whose route has a stopped node, or else among all. */
 function farthestBehind(candidates: readonly number[], stopped: ReadonlySet<number>, parents: Int32Array): number[] {

@@ -8,7 +8,7 @@ import { builtInCatalogues } from "../built-in-catalogues.ts";
 import type { FreeSettings } from "../description.ts";
 import { parseQuantity, printQuantity } from "../quantity.ts";
 import type { FittedVectors } from "../resolved.ts";
-import { isSettings, sectionOf, valueAt } from "../shape.ts";
+import { isSettings, sectionOf } from "../shape.ts";
 import type { InvalidSetting, SettingPath } from "../value-error.ts";
 import {
   type Anchor,
@@ -21,6 +21,7 @@ import {
   type WrittenDeadband,
 } from "./deadband-threshold.ts";
 import { comparesVectors, encodesLevels, hasPart, type Row, type Site } from "./site.ts";
+import { hasTestAlarms } from "./test-alarms.ts";
 
 /** The encoder's steps in a deadband, of which the first that fits is taken. Our choice: finer steps only lengthen the vector. */
 const STEPS = [5.5, 4.5, 3.5, STEPS_FOR_EQUAL];
@@ -60,11 +61,9 @@ export function deriveEncoder(site: Site, deadbands: ReadonlyMap<string, Written
 }
 
 /** Test alarms must be able to cross their limits, even if no reading does. */
-function testedLimits(
-  { root, audience }: Site,
-  margin: number,
-): readonly Pick<ReadingSummary, "low" | "high" | "noiseBand">[] {
-  if (valueAt(root, ["audience", "testAlarms"]) === undefined) return [];
+function testedLimits(site: Site, margin: number): readonly Pick<ReadingSummary, "low" | "high" | "noiseBand">[] {
+  if (!hasTestAlarms(site)) return [];
+  const { audience } = site;
   const alarms = [audience, ...(audience.perNode ?? [])].flatMap(({ alarm }) => alarm ?? []);
   const limits = alarms.flatMap(({ outside, above, below }) => outside ?? above ?? below ?? []);
   return limits.map((limit) => ({ low: limit, high: limit, noiseBand: margin || Math.abs(limit) / 10 }));

@@ -58,9 +58,10 @@ describe("a condition", () => {
   const plan = planStudyFromText(SITE, { file: "site.yaml", set: [] });
   const { scenario } = plan.opened;
   const under = (variation) => plan.open({}, overridesOf({ changes: {}, ...variation }, scenario)).scenario.settings;
-  const derivedPart = ({ warmup, audience, encoder, routing, protocols }) => ({
+  const derivedPart = ({ warmup, audience: { testAlarms = "off", ...audience }, encoder, routing, protocols }) => ({
     warmup,
     audience,
+    testAlarms,
     encoder,
     routing,
     protocols,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { overridesOf } from "../../../src/features/variations/index.ts";
 import { loadScenario, run, sweep } from "../../../src/index.ts";
 import { build, partOf } from "../../../src/run/build/build.ts";
 import { ALARM_DELAY, findMetric } from "../../../src/run/metrics/registry.ts";
@@ -53,10 +54,11 @@ describe("the alarm delay", () => {
 
   it("is not tested without an alarm, and its limit is then not met", () => {
     const quiet = { ...ONE_NODE, ...QUIET, protocols: site.protocols, verdict: { require: ["alarm delay <= 1 min"] } };
+    const untested = { ...quiet, audience: { ...QUIET.audience, testAlarms: "off" } };
     const obstacleOf = (scenario: object) => findObstacle(concludeStudy(runAsStudy(resultOf(scenario))));
-    expect(obstacleOf(quiet)).toBe("alarmsUntested");
-    expect(limitsOf(resultOf(quiet))).toMatchObject([{ status: "missed" }]);
-    expect(obstacleOf({ ...quiet, audience: { ...QUIET.audience, testAlarms: { at: "30 min" } } })).toBeUndefined();
+    expect(obstacleOf(untested)).toBe("alarmsUntested");
+    expect(limitsOf(resultOf(untested))).toMatchObject([{ status: "missed" }]);
+    expect(obstacleOf(quiet)).toBeUndefined();
   });
 
   it("is not tested if a fault cannot meet a test alarm", () => {
@@ -92,10 +94,39 @@ describe("test alarms", () => {
   const testedIn = (scenario: object) =>
     partOf(builtOf(scenario), "mqtt-sn").world.nodes.flatMap(({ name, sensor }) => (sensor?.tests ? name : []));
 
-  it("meet a fault at every node, and only with a limit", () => {
-    expect(testedIn({ ...star, faults })).toEqual(["node-1", "node-2", "node-3", "node-4"]);
-    expect(testedIn({ ...star, faults, verdict: undefined })).toEqual([]);
-    expect(slowestOf(resultOf({ ...star, faults }), "mqtt-sn")).toMatchObject({ fault: "gateway-1 down" });
+  it.each([star.verdict, undefined])("meet a fault at every node, under the verdict %o", (verdict) => {
+    expect(testedIn({ ...star, faults, verdict })).toEqual(["node-1", "node-2", "node-3", "node-4"]);
+    expect(slowestOf(resultOf({ ...star, faults, verdict }), "mqtt-sn")).toMatchObject({ fault: "gateway-1 down" });
+  });
+
+  const unlimited = { ...star, faults, verdict: undefined };
+
+  it.each([
+    ["are off", { audience: { ...QUIET.audience, testAlarms: "off" } }],
+    ["have no named alarm", { audience: undefined }],
+    ["have no fault", { faults: undefined }],
+    ["have a fault whose recovery is ignored", { faults: [{ ...faults[0], recovery: "ignored" }] }],
+    ["are not in a stored scenario", { resolved: true }],
+  ])("are absent without a limit if they %s", (_, changes) => {
+    expect(testedIn({ ...unlimited, ...changes })).toEqual([]);
+  });
+
+  it("meet the fault of a condition, although no limit concerns their delay", async () => {
+    const outage = { faults: [{ who: "gateways", at: "30 min", for: "10 min" }] };
+    const verdict = { require: ["missedAlarms <= 10 %"], also: { outage } };
+    const { study } = await sweep({ ...star, verdict } as never, { seeds: 2, workers: 1 });
+    expect(study.conditions![0].outcomes[0].limits).toMatchObject([{ value: 1 }]);
+  });
+
+  it("do not count as a cost of the faults that --faults adds", () => {
+    const { scenario } = loadScenario({ ...unlimited, faults: undefined } as never);
+    expect(overridesOf({ name: "outage", changes: {}, faults }, scenario)["audience.testAlarms"]).toBe("off");
+  });
+
+  it("of a fault replace one without a fault that would hide them", () => {
+    const audience = { ...QUIET.audience, testAlarms: { at: "25 min" } };
+    const { nodes } = partOf(builtOf({ ...star, faults, audience }), "mqtt-sn").world;
+    expect(nodes.find(({ sensor }) => sensor?.tests)!.sensor!.tests).toMatchObject([{ fault: "gateway-1 down" }]);
   });
 
   it("spare the node that the fault stops", () => {

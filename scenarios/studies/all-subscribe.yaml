@@ -36,5 +36,5 @@ protocols:
     alignment: { anchors: 192, encoders: 3, with: neighbour }
     phase: { coupling: mean, guard: 10 ms }
     radio: { listening: { interval: 630 ms } }
-verdict: { by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }
+verdict: { by: lifetime, require: [overall error <= 3 Hz, pdr >= 95 %, p90 latency <= 3 s] }
 repeat: { seeds: 4 }

@@ -15,7 +15,7 @@ audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grac
 protocols:
   mqtt-deadband: { delta: 6 Hz, payload: compact }
   resonance-tree: { kind: resonance, threshold: 0.1, route: tree }
-sweep: # the values lie close together where the protocols are compared, at an error of 3 %
+sweep: # the values lie close together where the protocols are compared, at an error of about 2 Hz
   protocols.mqtt-deadband.delta: [3 Hz, 4.2 Hz, 4.5 Hz, 6 Hz, 12 Hz, 21 Hz]
   protocols.resonance-tree.threshold: [0.05, 0.07, 0.075, 0.1, 0.2, 0.35]
 repeat: { seeds: 5 }

@@ -26,7 +26,7 @@ export const outputFlags = {
   by: textFlag(
     "by",
     "path",
-    "The x axis: a swept parameter (default: the first numeric one), a metric such as nrmse, node or hops for the nodes of one run, or time with --metric alive",
+    "The x axis: a swept parameter (default: the first numeric one), a metric such as rmse, node or hops for the nodes of one run, or time with --metric alive",
   ),
   facet: listFlag(
     "facet",
@@ -36,7 +36,7 @@ export const outputFlags = {
   at: textFlag(
     "at",
     "metric=value",
-    "Compare the protocols at one value of a metric, e.g. nrmse=0.03, by interpolating each seed's curve",
+    "Compare the protocols at one value of a metric, e.g. rmse=0.5, by interpolating each seed's curve",
   ),
   format: optional(
     Flag.Literals("format", FORMATS),
@@ -66,7 +66,7 @@ export function parseOutputFlags(
     by !== undefined ? "--by" : facet.length > 0 ? "--facet" : format && isFigure(format) && `--format ${format}`;
   if (plotFlag && at !== undefined)
     return Effect.fail(
-      wrongInput(`--at gives a table, so ${plotFlag} does not apply. For curves, use --metric lifetime --by nrmse.`),
+      wrongInput(`--at gives a table, so ${plotFlag} does not apply. For curves, use --metric lifetime --by rmse.`),
     );
   const isNodeTable = (by === "node" || by === "hops") && !(format && isFigure(format));
   if (plotFlag && metric === undefined && !isNodeTable)

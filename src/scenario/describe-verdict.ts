@@ -16,7 +16,7 @@ export const verdictSetting = setting({
     },
     require: {
       type: "list",
-      doc: "Limits on the means of other metrics: [nrmse <= 0.04, pdr >= 95 %]. A sweep chooses each protocol's best setting within them, and confirms it on fresh seeds. They change no exit code.",
+      doc: "Limits on the means of other metrics: [error <= 0.5 °C, pdr >= 95 %]. A sweep chooses each protocol's best setting within them, and confirms it on fresh seeds. They change no exit code.",
       of: {
         type: "text",
         doc: "A metric, a comparison and a value, as in expect; or accuracy >= best - 2 %, in percentage points below the best setting.",

@@ -74,8 +74,8 @@ export const STUDY_CODES = {
   },
   "no-estimate": {
     level: "warning",
-    cause: "Subscribers have no estimate for part of the time, which the NRMSE leaves out.",
-    remedy: "Compare by `overallNrmse`.",
+    cause: "Subscribers have no estimate for part of the time, which the error leaves out.",
+    remedy: "Compare by `overallRmse`.",
   },
   "poor-reliability": {
     level: "warning",

@@ -92,7 +92,7 @@ export function interpolationWarnings({ study, rule, groups }: Decision): Diagno
   if (worst === undefined) return [];
   const { between, setting } = worst.arm.match!;
   const ends = between!.map(
-    (arm) => `${valueText(objective.metric, meanOfArm(arm))} at ${parametersOf(arm)[setting!.path]}`,
+    (arm) => `${valueText(objective.metric, meanOfArm(arm), study)} at ${parametersOf(arm)[setting!.path]}`,
   );
   const name = new ArmNames(study).protocol(worst.arm.protocol);
   return [

@@ -7,6 +7,7 @@ import { type Answer, createAnswer, type Table } from "../../../reports/answer/a
 import { describeMetric } from "../../run/metrics/registry.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, decideAt } from "../../study/conclusion/index.ts";
+import { omitsUninformedTime } from "../../study/error-metric.ts";
 import type { MatchedComparison, MatchedStudy, UnreachedCurve } from "../../study/matched-comparison.ts";
 import { ownerOf, type Study } from "../../study/study.ts";
 import { writeHeadline } from "../../views/conclusion/headline.ts";
@@ -47,7 +48,7 @@ export function matchedTable(original: Study, context: MatchedContext, scaledBy?
       ? []
       : ["Rows without ≈ are simulated: they have no coarser setting that does better, so they are bounds."];
   const notes = [method, ...bounds, ...table.notes, ...unreachedWarnings(original, matched).fixed];
-  return { ...table, id: "matched", caption: `At ${targetLabel(matched)}`, notes };
+  return { ...table, id: "matched", caption: `At ${targetLabel(matched, original)}`, notes };
 }
 
 /** The answer of `--at`. @param original the study that was interpolated */
@@ -66,7 +67,7 @@ export function matchedAnswer(original: Study, result: MatchedStudy, decision: D
     ? ""
     : " This table is interpolated from the grid; for the conclusion within the stated limits, use report --format table.";
   const own = [
-    ...(columns.includes("nrmse") ? uninformedWarnings(original) : []),
+    ...(columns.some(omitsUninformedTime) ? uninformedWarnings(original) : []),
     ...interpolationWarnings(decision),
     ...stateWarnings(decision),
     ...swept,
@@ -97,8 +98,9 @@ export function unreachedWarnings(
   const { metric, unreached } = matched;
   /** An end of a range that misses the target can be rounded to it. */
   const endText = (end: number) => {
-    const text = valueText(metric, end);
-    if (end === matched.value || targetLabel({ metric, value: end }) !== targetLabel(matched)) return text;
+    const text = valueText(metric, end, study);
+    if (end === matched.value || targetLabel({ metric, value: end }, study) !== targetLabel(matched, study))
+      return text;
     return end < matched.value ? `just below ${text}` : `just above ${text}`;
   };
   const explain = ([{ path, reach, extend, ...curve }, ...alike]: readonly UnreachedCurve[]) => {
@@ -115,7 +117,7 @@ export function unreachedWarnings(
     const isAboveReach = metric === "accuracy" && reach !== null && matched.value > reach.high;
     const limit = isAboveReach ? ", if there are any. No filter beats its model by much" : "";
     const also = alike.length === 0 ? "" : ` This also holds for ${count(alike.length)} more of its curves.`;
-    const text = `${names.name(curve)} does not reach ${targetLabel(matched)}: ${reached}. Sweep ${path} over ${values}${limit}.${also}`;
+    const text = `${names.name(curve)} does not reach ${targetLabel(matched, study)}: ${reached}. Sweep ${path} over ${values}${limit}.${also}`;
     return diagnose("target-not-reached", text, { path, values: { protocols: [curve.protocol] } });
   };
   const curves = unreached.filter(({ path }) => path !== null);

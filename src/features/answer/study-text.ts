@@ -8,7 +8,7 @@ import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { ALARM_DELAY, MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { variedPaths } from "../../scenario/sweep/axis.ts";
 import { isInference } from "../../study/candidates.ts";
-import { findUninformedArms } from "../../study/error-metric.ts";
+import { findUninformedArms, toShownError } from "../../study/error-metric.ts";
 import { estimateMetric, type IntervalMethod, metricMethod } from "../../study/estimate.ts";
 import { completedRuns, hasFind, parametersOf, type Study } from "../../study/study.ts";
 import { variesNodeCount, variesSiteFile } from "../../study/swept-values.ts";
@@ -176,7 +176,7 @@ export function gapWarnings(study: Study): Diagnostic[] {
   ];
 }
 
-/** Warns if the NRMSE leaves out so much time that it flatters a protocol. */
+/** Warns if the error leaves out so much time that it flatters a protocol. */
 export function uninformedWarnings(study: Study): Diagnostic[] {
   const flattered = findUninformedArms(study).filter(({ arm }) => estimateMetric(arm, "nrmse", "none"));
   const byProtocol = Map.groupBy(flattered, ({ arm }) => arm.protocol);
@@ -189,12 +189,12 @@ export function uninformedWarnings(study: Study): Diagnostic[] {
   });
   const isMeasured = study.arms.some((arm) => estimateMetric(arm, "overallNrmse", "none") !== undefined);
   const remedy = isMeasured
-    ? "the overall NRMSE (overallNrmse) counts it"
-    : "sweep again to get the overall NRMSE, which counts it";
+    ? `the overall error (${toShownError(study, "overallNrmse")}) counts it`
+    : "sweep again to get the overall error, which counts it";
   return [
     diagnose(
       "no-estimate",
-      `Subscribers have no estimate for part of the time: ${joinList(shares)}. The NRMSE leaves that time out; ${remedy}.`,
+      `Subscribers have no estimate for part of the time: ${joinList(shares)}. The error leaves that time out; ${remedy}.`,
       { values: { protocols: [...byProtocol.keys()] } },
     ),
   ];

@@ -3,7 +3,7 @@
 import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
-import { LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
+import { isAbsoluteError, LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result/result.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, findWorstMiss, hasChoice, hasRivals, STUDY_ALPHA } from "../../study/conclusion/index.ts";
@@ -199,6 +199,7 @@ function methodNotes(decision: Decision, { columns }: Pick<Table, "columns">): r
   const runs = study.seeds.length + (study.added?.seeds.length ?? 0);
   return [
     columns.some(({ id }) => id === "nrmse" || id === "overallNrmse") && "The error is the NRMSE.",
+    columns.some(({ id = "" }) => isAbsoluteError(id)) && "The error is the RMSE.",
     rule.method !== "none" &&
       hasRivals(decision) &&
       "Ratios are taken on each seed, so they can differ from those of the rows.",

@@ -21,6 +21,7 @@ import {
   estimateCell,
   FAILED_MARK,
   FAILED_NOTE,
+  readingColumn,
   type ScaledColumn,
   studyColumn,
 } from "../../views/protocols/metric-column.ts";
@@ -248,7 +249,8 @@ export function explainingTables(context: ComparisonContext, decision: Decision)
   const energy = hasEnergy ? ["lifeDays.median", "lifeAtWorstDays.firstDead", "energyWithoutIdleListeningJ"] : [];
   const more = [
     ...energy,
-    "rmse",
+    // The form of the error that the comparison lacks.
+    comparison.columns.includes("rmse") ? "nrmse" : "rmse",
     "latencyS.p99",
     "detectionDelayS.p50",
     "staleAlarmS.max",
@@ -337,7 +339,7 @@ export function referenceTables(context: ComparisonContext): readonly Table[] {
   const metrics = [...new Set(references.flatMap(({ values }) => Object.keys(values)))];
   const columns = metrics.map((metric) => {
     const given = references.flatMap(({ values }) => values[metric] ?? []);
-    const column = columnFor(metric, given);
+    const column = readingColumn(metric, given, study);
     // References give a charge, and are shown as given.
     const asCharge = { unit: "mAh", perBase: 1 / (references[0].supplyV * COULOMBS_PER_MAH) };
     if (metric === "energyJ") return { ...column, ...asCharge };

@@ -4,7 +4,6 @@ import { type Answer, createAnswer } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import type { CurveFigure, CurveMark } from "../../../reports/figure/vega-specs.ts";
-import { metricColumn } from "../../run/metrics/metric-columns.ts";
 import { buildCurves, type CurveSetting } from "../../study/curves.ts";
 import { type Estimate, estimateMetric, intervalMethod, isMeasuredIn } from "../../study/estimate.ts";
 import { axisCombinations } from "../../study/series.ts";
@@ -16,7 +15,7 @@ import { unreachedRemark } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../answer/index.ts";
 import { facetNameParts, findFacetAxes, PlotError } from "./layout.ts";
-import { ESTIMATE_COLUMNS, estimateCells } from "./metrics-csv.ts";
+import { ESTIMATE_COLUMNS, estimateCells, unitCell } from "./metrics-csv.ts";
 import {
   axisPaths,
   checkFigureSize,
@@ -43,7 +42,7 @@ interface CurvePoint {
 
 export interface CurvePlot {
   readonly study: Study;
-  /** For files and labels: "lifeDays.firstDead-by-nrmse". */
+  /** For files and labels: "lifeDays.firstDead-by-rmse". */
   readonly name: string;
   readonly x: ScaledColumn;
   readonly y: ScaledColumn;
@@ -147,8 +146,8 @@ export function curveCsv({ study, x, y, points }: CurvePlot): CsvTable {
   const rows = [...new Map(points.map((point) => [point.arm, point])).values()].map(({ arm, ...point }) => [
     arm.protocol,
     ...paths.map((path) => sweptCell(parametersOf(arm)[path])),
-    ...estimateCells(y.metric, point.y, method),
-    ...[x.metric, point.x?.mean, point.x?.interval?.low, point.x?.interval?.high, metricColumn(x.metric)?.unit ?? ""],
+    ...estimateCells(y.metric, point.y, method, study.sensorUnit),
+    ...[x.metric, point.x?.mean, point.x?.interval?.low, point.x?.interval?.high, unitCell(x.metric, study.sensorUnit)],
     ...numbers.cells(parametersOf(arm)),
   ]);
   const by = ["by", "byMean", "byLow", "byHigh", "byUnit"];

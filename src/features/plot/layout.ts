@@ -1,11 +1,12 @@
 /** Assigns swept parameters to the x axis, panels and lines of a plot. */
+
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { readMetricValue } from "../../run/expect/parse-expectation.ts";
 import { describeMetric, findMetric, isRecorded, metricParts, suggestMetric } from "../../run/metrics/registry.ts";
 import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import type { MatchTarget } from "../../study/conclusion/index.ts";
-import type { SweptAxis } from "../../study/study.ts";
+import type { Study, SweptAxis } from "../../study/study.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */
 export class PlotError extends Error {
@@ -88,21 +89,26 @@ export function metricOnXAxis(axes: readonly SweptAxis[], by: string | undefined
 }
 
 /**
- * Parses the value of `--at`, such as "nrmse=0.03" or "pdr=95 %".
+ * Parses the value of `--at`, such as "error=0.5 °C" or "pdr=95 %".
+ * @param site gives the unit that an error must have, once it is known
  * @throws {PlotError} if it has another form, or the metric is unknown
  */
-export function parseTarget(text: string): MatchTarget {
+export function parseTarget(text: string, site?: Pick<Study, "sensorUnit">): MatchTarget {
   const [name, amount, ...rest] = text.split("=").map((part) => part.trim());
   if (amount === undefined || name === "" || rest.length > 0)
-    throw new PlotError(`--at ${text} is not a metric with one value: write it like --at nrmse=0.03.`);
-  const metric = resolveMetric(name, "--at");
-  const value = readMetricValue(name, amount, describeMetric(metric));
-  if (typeof value === "number" && value < 0 && !isRecorded(metric))
-    throw new PlotError(`--at ${text}: no built-in metric is negative.`);
-  if (typeof value === "number") return { metric, value };
-  throw new PlotError(
-    `--at ${text}: expected ${value.expected}${value.hint === undefined ? "." : ` (${value.hint}).`}`,
-  );
+    throw new PlotError(`--at ${text} is not a metric with one value: write it like --at rmse=0.5.`);
+  const parsed = readMetricValue(name, amount, describeMetric(resolveMetric(name, "--at")));
+  if ("expected" in parsed)
+    throw new PlotError(
+      `--at ${text}: expected ${parsed.expected}${parsed.hint === undefined ? "." : ` (${parsed.hint}).`}`,
+    );
+  const { metric, value, sensorUnit } = parsed;
+  if (value < 0 && !isRecorded(metric)) throw new PlotError(`--at ${text}: no built-in metric is negative.`);
+  if (site && sensorUnit !== undefined && sensorUnit !== site.sensorUnit)
+    throw new PlotError(
+      `--at ${text}: the readings ${site.sensorUnit ? `are in ${site.sensorUnit}` : "have no unit"}. Write --at ${metric}=NUMBER.`,
+    );
+  return { metric, value };
 }
 
 /** @throws {PlotError} if the parameter is not swept */

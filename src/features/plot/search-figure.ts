@@ -4,7 +4,7 @@ import type { TopLevelSpec } from "vega-lite";
 import { figureSpec, OPEN_MARK } from "../../../reports/figure/vega-specs.ts";
 import { parametersKey, type Study } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { columnFor } from "../../views/protocols/metric-column.ts";
+import { readingColumn } from "../../views/protocols/metric-column.ts";
 import { lineColours } from "./plot.ts";
 
 /** The most combinations of factors that are drawn. Our choice. */
@@ -29,9 +29,10 @@ export function searchFigure(study: Study): TopLevelSpec | undefined {
       })),
   );
   if (steps.length === 0) return undefined;
-  const { title, unit, perBase } = columnFor(
+  const { title, unit, perBase } = readingColumn(
     metric,
     steps.map(({ objective }) => objective),
+    study,
   );
   const marks = steps.map(({ panel, line, runs, objective, hasMargin }) => ({
     ...{ panel, line, x: runs, mean: objective * perBase },

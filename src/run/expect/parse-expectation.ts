@@ -48,6 +48,8 @@ export interface Expectation {
   readonly unit: UnitWord;
   /** The fraction of a sweep's seeds in which it must hold. */
   readonly worlds: number;
+  /** Why only a stored scenario may have it. */
+  readonly ambiguity?: ExpectationError;
 }
 
 const NUMBER_AND_UNIT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d{1,2})?)\s*(\S*)$/iu;
@@ -130,10 +132,49 @@ function writtenUnit(name: string, text: string, path: string, unit: MetricUnit)
   return /nrmse$/iu.test(path) && (/error/iu.test(name) || text.includes("%")) ? "share" : unit;
 }
 
+/** A number without a unit after "error" is a share, but looks like a reading. Stored scenarios may have one. */
+function bareErrorProblem(name: string, text: string, path: string): InvalidValue | undefined {
+  const [, digits, word] = NUMBER_AND_UNIT.exec(text) ?? [];
+  if (word !== "" || !ABSOLUTE_ERRORS.has(path) || !/error/iu.test(name)) return undefined;
+  const percent = Number(digits) > 1 ? digits : Number((100 * Number(digits)).toPrecision(12));
+  return {
+    expected: "an error with its unit",
+    hint: `for the readings' unit, add it or write ${ABSOLUTE_ERRORS.get(path)} instead of ${name}; for a share of their range, write ${percent} %`,
+  };
+}
+
+/** Parses an error in the sensor's unit. Any word may be that unit, so the caller checks it. */
+function readAbsoluteError(
+  text: string,
+  path: string,
+): { readonly path: string; readonly amount: number; readonly word: string } | undefined {
+  const [, digits, word = ""] = NUMBER_AND_UNIT.exec(text) ?? [];
+  const absolute = ABSOLUTE_ERRORS.get(path) ?? path;
+  const hasUnit = /^[^\d.,]/u.test(word) && (absolute === path || !Object.hasOwn(PERCENT, word));
+  return isAbsoluteError(absolute) && hasUnit ? { path: absolute, amount: Number(digits), word } : undefined;
+}
+
 /** Parses a value of a metric, such as "95 %" or "2 years", into the metric's own unit. */
-export function readMetricValue(name: string, text: string, { path, unit }: MetricEntry): number | InvalidValue {
-  const parsed = readAmount(text.trim(), writtenUnit(name, text, path, unit), false, unit === "B" || name === path);
-  return "expected" in parsed ? parsed : (parsed.amount * parsed.unit.times) / parsed.unit.per;
+export function readMetricValue(
+  name: string,
+  written: string,
+  { path, unit }: MetricEntry,
+): MetricValue | InvalidValue {
+  const text = written.trim();
+  const absolute = readAbsoluteError(text, path);
+  if (absolute !== undefined) return { metric: absolute.path, value: absolute.amount, sensorUnit: absolute.word };
+  const parsed =
+    bareErrorProblem(name, text, path) ??
+    readAmount(text, writtenUnit(name, text, path, unit), false, unit === "B" || name === path);
+  return "expected" in parsed ? parsed : { metric: path, value: (parsed.amount * parsed.unit.times) / parsed.unit.per };
+}
+
+/** The unit decides which form of the error a value is. */
+interface MetricValue {
+  readonly metric: string;
+  readonly value: number;
+  /** Present if the value names it. */
+  readonly sensorUnit?: string;
 }
 
 /** Our choice: several times the longest sensible entry. */
@@ -167,7 +208,11 @@ export const SEED_SHARE_SUFFIX =
 const EXAMPLE = "such as missedAlarms < 1 %, or recovers within 5 min";
 
 /** An error with the offending part of the text. */
-export type ExpectationError = InvalidValue & { readonly found: string };
+export type ExpectationError = InvalidValue & {
+  readonly found: string;
+  /** Set if a stored scenario may have the text, which then keeps its meaning. */
+  readonly isValidIfStored?: true;
+};
 
 /**
  * Parses one entry.
@@ -204,7 +249,7 @@ function unknownProtocol(name: string, protocols: readonly string[]): Expectatio
   };
 }
 
-type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "unit">;
+type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "unit" | "ambiguity">;
 
 function readClaim(claim: string): Claim | ExpectationError {
   const recovers = RECOVERS.exec(claim);
@@ -229,22 +274,25 @@ function buildClaim(
 ): Claim | ExpectationError {
   const isCounted = metric.among !== undefined;
   const text = value.trim();
-  const [, digits, word = ""] = NUMBER_AND_UNIT.exec(text) ?? [];
-  const absolute = ABSOLUTE_ERRORS.get(metric.paths[0]) ?? metric.paths[0];
-  // Any word may be the sensor's unit, which `contextError` checks.
-  if (
-    isAbsoluteError(absolute) &&
-    /^[^\d.,]/u.test(word) &&
-    (absolute === metric.paths[0] || !Object.hasOwn(PERCENT, word))
-  ) {
-    const unit = { word, times: 1, per: 1 };
-    return { metric: { paths: [absolute], unit: "" }, isShare: false, comparison, limit: Number(digits), unit };
+  const absolute = readAbsoluteError(text, metric.paths[0]);
+  if (absolute !== undefined) {
+    const unit = { word: absolute.word, times: 1, per: 1 };
+    return { metric: { paths: [absolute.path], unit: "" }, isShare: false, comparison, limit: absolute.amount, unit };
   }
   const nameHasUnit = metric.unit === "B" || metric.paths.includes(name);
   const parsed = readAmount(text, writtenUnit(name, text, metric.paths[0], metric.unit), isCounted, nameHasUnit);
-  if ("expected" in parsed) return { found: describeValue(text), ...parsed };
+  const bare = bareErrorProblem(name, text, metric.paths[0]);
+  if ("expected" in parsed) return { found: describeValue(text), ...(bare ?? parsed) };
   const { amount, unit } = parsed;
-  return { metric, isShare: isCounted && Object.hasOwn(PERCENT, unit.word), comparison, limit: amount, unit };
+  const ambiguity = bare && { ambiguity: { found: describeValue(text), ...bare } };
+  return {
+    metric,
+    isShare: isCounted && Object.hasOwn(PERCENT, unit.word),
+    comparison,
+    limit: amount,
+    unit,
+    ...ambiguity,
+  };
 }
 
 function resolveMetric(name: string, example = excerpt(EXAMPLE)): NamedMetric | ExpectationError {
@@ -284,14 +332,16 @@ export function contextError(
     },
     unit: { word },
     limit,
+    ambiguity,
   }: Expectation,
   groups: readonly string[],
   sensorUnit: string | undefined,
 ): ExpectationError | undefined {
+  if (ambiguity !== undefined) return { ...ambiguity, isValidIfStored: true };
   if (!isAbsoluteError(path) || word === "" || word === sensorUnit) return groupError(path, groups);
   const expected = sensorUnit
     ? `an error in the sensor's unit, ${sensorUnit}, or error <= 3 %`
-    : "a share, such as error <= 3 %, since no setting gives the sensor a unit";
+    : `a plain number, as in ${path} <= ${limit}, since no setting gives the sensor a unit`;
   return { found: describeValue(`${limit} ${word}`), expected };
 }
 

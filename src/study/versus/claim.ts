@@ -5,7 +5,7 @@ import { metricValue } from "../../run/metrics/metric-value.ts";
 import { LIFETIME, MEAN_CURRENT, MESSAGES_SAVED, MISSED_ALARMS, UNDERSTOOD } from "../../run/metrics/registry.ts";
 import { comparePaired } from "../../run/statistics/paired-comparison.ts";
 import { chooseCostMetric, type Decision, STUDY_ALPHA } from "../conclusion/index.ts";
-import { chooseErrorMetric, EQUAL_ERROR_FACTOR, isErrorMetric } from "../error-metric.ts";
+import { chooseErrorMetric, EQUAL_ERROR_FACTOR, isErrorMetric, toNormalisedError } from "../error-metric.ts";
 import {
   type Estimate,
   estimateMetric,
@@ -132,7 +132,12 @@ export function contrast(
     const judged = (arm: Arm): RunQuantity => (aspect === "pdr" ? judgedPdr(arm) : { metric });
     const means = [a, b].map((arm) => estimateMetric(arm, judged(arm), method)!.mean);
     const losses = means.map((value) => (["pdr", "accuracy", "understood"].includes(aspect) ? 1 - value : value));
-    const isNotable = Math.max(...losses) >= factor * Math.min(...losses) && Math.abs(means[0] - means[1]) >= amount;
+    // The amount of an error is a share of the readings' range.
+    const amounts = [a, b].map((arm, i) =>
+      aspect === "error" ? (estimateMetric(arm, toNormalisedError(metric), method)?.mean ?? 0) : means[i],
+    );
+    const isNotable =
+      Math.max(...losses) >= factor * Math.min(...losses) && Math.abs(amounts[0] - amounts[1]) >= amount;
     if (!isNotable) return { ...measured, outcome: "alike" };
     const others = valuesBySeed(b, judged(b));
     const differences = valuesBySeed(a, judged(a))

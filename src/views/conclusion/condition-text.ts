@@ -70,7 +70,7 @@ export function limitSections(decision: Decision): readonly Section[] {
     .sort((a, b) => a.rank - b.rank);
   const lines = eligible.flatMap(({ group, entry }) => {
     const where = groups.length === 1 ? "" : `, with ${names.factors(group.factors)}`;
-    const text = describeEntry(entry, conditionsOf(study, group), hasStatedLimits(study));
+    const text = describeEntry(entry, conditionsOf(study, group), study);
     return text === undefined
       ? []
       : `${nameOf(entry, decision, names)}${where}: ${text}${passedOverSentence(entry, study, names)}`;
@@ -155,17 +155,14 @@ function conditionNotes(decision: Decision, names: ArmNames): readonly string[] 
 }
 
 /** Returns one or two sentences; `undefined` if every seed meets the limits and no condition was tested. */
-function describeEntry(
-  entry: DecisionEntry,
-  conditions: readonly TestedCondition[],
-  hasLimits: boolean,
-): string | undefined {
+function describeEntry(entry: DecisionEntry, conditions: readonly TestedCondition[], study: Study): string | undefined {
+  const hasLimits = hasStatedLimits(study);
   const tested = conditions.flatMap((condition) => {
     const outcome = outcomeOf(condition, entry);
     return outcome === undefined ? [] : { name: condition.name, ...outcome };
   });
   const failed = tested.filter(({ status }) => status !== "met");
-  const list = (some: typeof failed) => joinList(some.map(conditionClause));
+  const list = (some: typeof failed) => joinList(some.map((condition) => conditionClause(condition, study)));
   if (!hasLimits) return failed.length === 0 ? undefined : `the reliability target fails ${list(failed)}.`;
   const { seeds, seedsMissing, labels } = countSeeds(entry);
   if (seedsMissing === 0 && tested.length === 0) return undefined;
@@ -200,7 +197,7 @@ function passedOverSentence({ simulated }: DecisionEntry, study: Study, names: A
     )
     .sort((a, b) => costOf(a.arm) - costOf(b.arm));
   if (best === undefined || costOf(best.arm) >= costOf(simulated)) return "";
-  return ` It would do better at ${names.factors(ownSettings(best.arm))}, but then fails ${conditionClause(best)}.`;
+  return ` It would do better at ${names.factors(ownSettings(best.arm))}, but then fails ${conditionClause(best, study)}.`;
 }
 
 const isBorderline = ({ limits = [] }: ConditionOutcome): boolean =>
@@ -240,13 +237,13 @@ export function conditionTables(decision: Decision): readonly Table[] {
   const cellOf = (condition: TestedCondition | undefined, entry: DecisionEntry): string => {
     const outcome = condition && outcomeOf(condition, entry);
     if (outcome === undefined) return "–";
-    if (outcome.status === "failed") return missedText(outcome);
-    if (missesOnlyTarget(outcome)) return `reliability target missed: ${missedText(outcome)}`;
+    if (outcome.status === "failed") return missedText(outcome, study);
+    if (missesOnlyTarget(outcome)) return `reliability target missed: ${missedText(outcome, study)}`;
     const narrowly = isBorderline(outcome) ? "narrowly " : "";
-    if (outcome.status === "missed") return `${narrowly}missed${share(outcome)}: ${missedText(outcome)}`;
+    if (outcome.status === "missed") return `${narrowly}missed${share(outcome)}: ${missedText(outcome, study)}`;
     if (entry.isLaterQualityUnknown) return "undecided";
     // Only a required condition has runs as long and as large as those of the written site.
-    return `${narrowly}met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective)}` : ""}`;
+    return `${narrowly}met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective, study)}` : ""}`;
   };
   const rowsOf = (group: GroupDecision) =>
     group.entries.map((entry) => {
@@ -392,17 +389,17 @@ export function missesOnlyTarget({ missed }: Misses): boolean {
 type Misses = Pick<ConditionOutcome, "missed">;
 
 /** "with a failed relay (PDR 70 %)". */
-function conditionClause(failed: Misses & { readonly name: string }): string {
-  return `with ${failed.name} (${missedText(failed)})`;
+function conditionClause(failed: Misses & { readonly name: string }, study: Study): string {
+  return `with ${failed.name} (${missedText(failed, study)})`;
 }
 
 /** Why a protocol fails a condition: "PDR 70 %, p90 latency 4.1 s". */
-function missedText({ missed }: Misses): string {
+function missedText({ missed }: Misses, study: Study): string {
   if (missed.length === 0) return "its runs failed";
   return missed
     .map(
       ({ text, metric, value }) =>
-        `${describeMetric(metric).label} ${value === null ? (metric === ALARM_DELAY ? NEVER : "not known") : valueText(metric, value)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
+        `${describeMetric(metric).label} ${value === null ? (metric === ALARM_DELAY ? NEVER : "not known") : valueText(metric, value, study)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
     )
     .join(", ");
 }

@@ -8,7 +8,8 @@ import { type Comparison, toRatioInterval } from "../../run/statistics/paired-co
 import { type CostMetric, EQUIVALENCE_MARGIN, type StudyObjective } from "../../study/conclusion/index.ts";
 import { chooseErrorMetric, isEqualError } from "../../study/error-metric.ts";
 import { estimateMetric } from "../../study/estimate.ts";
-import type { Arm } from "../../study/study.ts";
+import type { Arm, Study } from "../../study/study.ts";
+import { valueText } from "../protocols/metric-column.ts";
 
 /** The wording for a compared quantity: "A has 2 times the network lifetime of B". */
 export interface QuantityTerms {
@@ -69,19 +70,13 @@ export function formatJudgedShare(share: number): string {
   return text === formatShare(EQUIVALENCE_MARGIN) ? `${Number((100 * share).toPrecision(3))} %` : text;
 }
 
-/** ", at NRMSE 0.057 against 0.021" if the errors of two arms differ; otherwise "". */
-export function unequalErrorClause(arm: Arm, baseline: Arm): string {
-  const metric = chooseErrorMetric({ arms: [arm, baseline] });
+/** ", at RMSE 0.57 °C against 0.21 °C" if the errors of two arms differ; otherwise "". */
+export function unequalErrorClause(study: Study, arm: Arm, baseline: Arm): string {
+  const metric = chooseErrorMetric({ ...study, arms: [arm, baseline] });
   const [a, b] = [arm, baseline].map((arm) => (metric === undefined ? undefined : estimateMetric(arm, metric, "none")));
   if (isEqualError(metric, a, b)) return "";
-  return `, at ${describeMetric(metric!).label} ${errorText(metric!, [a!.mean])} against ${errorText(metric!, [b!.mean])}`;
-}
-
-/** The range of some errors: "0.02 to 0.05", or "85.3 %". */
-export function errorText(metric: string, values: readonly number[]): string {
-  return describeMetric(metric).unit === "share"
-    ? `${rangeText(values.map((value) => 100 * value))} %`
-    : rangeText(values);
+  const [own, other] = [a!, b!].map(({ mean }) => valueText(metric!, mean, study));
+  return `, at ${describeMetric(metric!).label} ${own} against ${other}`;
 }
 
 /** "0.02 to 0.05", or one number. */

@@ -82,7 +82,7 @@ export function leadSentences(
   const quietRatios =
     objective.kind === "other" ? [] : logCostRatios(a, b, tuning.judging, objective.kind, offPeakCost);
   return [
-    `${lead} over ${formatSeeds(worlds)}${unequalErrorClause(a, b)}.`,
+    `${lead} over ${formatSeeds(worlds)}${unequalErrorClause(study, a, b)}.`,
     ...pairRemarks({ rivals, ratios: gaps, quietRatios }, terms, nameOf),
   ];
 }
@@ -194,7 +194,7 @@ export function leaderText(study: Study): string | undefined {
     const terms = objectiveTerms(rule.question.objective);
     return (
       ratioSentence(nameOf(first.arm), nameOf(second.arm), { value: ratio.mean }, terms) +
-      unequalErrorClause(first.arm, second.arm)
+      unequalErrorClause(study, first.arm, second.arm)
     );
   }
   const names = led.map(({ entries: [{ arm }] }) => nameOf(rule.comparesSettings ? arm : { ...arm, choices: {} }));
@@ -244,7 +244,7 @@ export function describeSavings(
     );
     const effect = objection
       ? `the ${uncomparedText(objection, nameOf(to), nameOf(from))}${misses && `; the former ${misses}`}`
-      : `${ratio} over ${formatSeeds(comparison.worlds)}${unequalErrorClause(to, from)}${unfair}`;
+      : `${ratio} over ${formatSeeds(comparison.worlds)}${unequalErrorClause(study, to, from)}${unfair}`;
     const sentence = `${PART_TITLES[part]}${also}: ${effect}.`;
     return { ...saving, sentence, from: from.id, to: to.id };
   });

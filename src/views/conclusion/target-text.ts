@@ -45,7 +45,7 @@ export function targetText(study: Study): string {
   return `${pdr}, or it misses ${limit}${tolerance}`;
 }
 
-/** "Highest lifetime with NRMSE ≤ 0.06 and PDR ≥ 95 %", for captions; `undefined` without an objective. */
+/** "Highest lifetime with RMSE ≤ 0.5 °C and PDR ≥ 95 %", for captions; `undefined` without an objective. */
 export function writeQuestion(decision: Decision): string | undefined {
   const { study, rule } = decision;
   const { hasObjective, objective, limits } = rule.question;

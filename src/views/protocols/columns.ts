@@ -2,13 +2,17 @@
 
 import { duration, formatShare } from "../../../models/base/number-format.ts";
 import type { Table } from "../../../reports/answer/answer.ts";
+import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { describeMetric, isAbsoluteError, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import type { RunResult } from "../../run/result/result.ts";
 import { isInference, profileOf } from "../../study/candidates.ts";
+import { toShownError } from "../../study/error-metric.ts";
 import { hasTraffic } from "../../study/study.ts";
 import type { ArmSummary } from "./arm-summary.ts";
+import { readingColumn } from "./metric-column.ts";
 import { formatAnswered, formatCost, formatMissed } from "./metric-text.ts";
 import { formatSize, type PrimaryMetric, short } from "./primary-metric.ts";
 
@@ -109,11 +113,15 @@ export function delayColumns(rows: readonly ArmSummary[]): readonly TableColumn[
 }
 
 /** The error of the subscribers' estimates, if they hold any. */
-export function errorColumns(rows: readonly ArmSummary[]): readonly TableColumn[] {
-  const columns = { nrmse: short, accuracy: formatShare };
-  return (["nrmse", "accuracy"] as const)
-    .filter((metric) => rows.some(({ estimate }) => estimate((run) => run[metric]) !== undefined))
-    .map((metric) => estimateColumn(describeMetric(metric).label, metric, columns[metric], NOT_KNOWN));
+export function errorColumns(rows: readonly ArmSummary[], result: RunResult): readonly TableColumn[] {
+  const arms = rows.map(({ arm }) => arm);
+  const columns = { [toShownError({ ...result, arms }, "nrmse")]: short, accuracy: formatShare };
+  return Object.entries(columns)
+    .filter(([metric]) => rows.some(({ estimate }) => estimate((run) => metricValue(run, metric)) !== undefined))
+    .map(([metric, show]) => {
+      const { title, unit } = readingColumn(metric, [], result);
+      return estimateColumn(isAbsoluteError(metric) ? columnTitle({ title, unit }) : title, metric, show, NOT_KNOWN);
+    });
 }
 
 /** PDR and channel load, if a protocol is made for LoRa, where all nodes share a slow channel. */

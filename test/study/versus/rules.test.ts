@@ -412,7 +412,7 @@ describe("the choice of pairs", () => {
       swept("mqtt-deadband", "delta", 1, { nrmse: 0.02, updates: 400 }),
       swept("mqtt-deadband", "delta", 2, { nrmse: 0.085, updates: 110 }),
     ];
-    expect(pairsOf(arms, { target })).toEqual({ filtered });
+    expect(pairsOf(arms, { target: target && { metric: "nrmse", value: target } })).toEqual({ filtered });
   });
 
   it("matches an error of zero with an error of zero", () => {

@@ -57,7 +57,7 @@ describe("a run", () => {
     "updates",
     "bytesOnAir",
     "deliveryRatio",
-    "nrmse",
+    "rmse",
     "latencyS.p90",
   ];
 
@@ -156,10 +156,10 @@ describe("a sweep without a question", () => {
     const thresholds = [0.01, 0.02, 0.03, 0.04, 0.05, 0.06, 0.07, 0.08, 0.09, 0.1, 0.9];
     const { report } = await sweep(gridOf(thresholds, ["cr2032", "cr2450", "cr2477"]), { workers: 1 });
     const [cost, quality, ...others] = tablesOf(report);
-    expect([cost.id, quality.id, others]).toEqual(["grid-lifeDays.firstDead", "grid-nrmse", []]);
+    expect([cost.id, quality.id, others]).toEqual(["grid-lifeDays.firstDead", "grid-rmse", []]);
     const whole = cellsOf(
       report.tables.find(({ id }) => id === "best"),
-      "nrmse",
+      "rmse",
     );
     expect(rowsOf(quality).map(({ cells }) => cells[1].value)).toEqual(whole.slice(11, 22).map(({ value }) => value));
     expect(rowsOf(quality).map(({ cells }) => cells[0].mark === "!")).toEqual(thresholds.map((one) => one === 0.9));

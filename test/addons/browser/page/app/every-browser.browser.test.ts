@@ -135,7 +135,7 @@ for (const [name, path, start] of [
         (await tab.download(`${all(`[data-view=lines] [value=${form}]`)}[0].click()`)).content.toString();
       for (const [title, metric, perBase, isWilson] of [
         ["PDR (%)", "deliveryRatio", 100, true],
-        ["error (%)", "nrmse", 100, false],
+        ["error", "rmse", 1, false],
       ] as const) {
         await enter("[name=explorer] [name=metric]", JSON.stringify(title));
         await until(`${all("[data-view=lines] svg")}[0]?.textContent.includes(${JSON.stringify(title)})`);

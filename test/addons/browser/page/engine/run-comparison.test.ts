@@ -82,9 +82,10 @@ test("a row whose digests did not change shows no change, and the other shows th
   const [now, old] = [after, before].map((one) => figuresOf(one, "deadband"));
   expect(now.transmissions.before).toEqual(old.transmissions);
   expect(now.transmissions.ratio.low).toBeGreaterThan(1);
-  expect(now.nrmse.before).toEqual(old.nrmse);
-  expect(now.nrmse.value).toBeLessThan(old.nrmse.value);
-  expect(now.nrmse.ratio).toBeUndefined();
+  expect(now.rmse.before).toEqual(old.rmse);
+  expect(now.rmse.value).toBeLessThan(old.rmse.value);
+  expect(now.rmse.ratio.high).toBeLessThan(1);
+  expect(now.deliveryRatio.ratio).toBeUndefined();
 });
 
 test("another battery changes the lifetime, and not the messages", async () => {

@@ -4,7 +4,7 @@ nodes: { count: 4 }
 topology: { kind: ring, link: { kind: lossy, loss: { kind: bernoulli, rate: 2 % } }, medium: broadcast }
 sensor: { kind: episodes, every: 30 s, episode: { every: 10 min, lasts: 3 min } }
 encoder: { kind: level-hdc, dimensions: 16, range: [20, 80] }
-audience: { who: sink, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
+audience: { testAlarms: off, who: sink, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
 reporting: { silence: 1 min }
 protocols: { latent-tcp: { kind: latent-stream, dimensions: 64, tokens: 2, transport: tcp, seal: true } }
 routing: rpl

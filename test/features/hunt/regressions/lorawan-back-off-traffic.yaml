@@ -5,7 +5,7 @@ radio: { kind: lora, preset: DR5, adaptive: false }
 channel: { environment: open-field }
 sensor: { kind: episodes, every: 3 min, episode: { every: 10 min, lasts: 3 min } }
 encoder: { kind: level-hdc, dimensions: 16, range: [20, 80] }
-audience: { who: sink, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
+audience: { testAlarms: off, who: sink, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
 reporting: { silence: 6 min }
 protocols:
   lorawan: { networkServer: the-things-stack, deviceStack: loramac-node }

@@ -4,7 +4,7 @@ nodes: { count: 5 }
 topology: { kind: line, link: { kind: lossy, loss: { kind: bernoulli, rate: 2 % } }, medium: point-to-point }
 sensor: { kind: episodes, every: 30 s, episode: { every: 10 min, lasts: 3 min } }
 encoder: { kind: level-hdc, dimensions: 16, range: [20, 80] }
-audience: { who: all, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
+audience: { testAlarms: off, who: all, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
 reporting: { silence: 1 min }
 protocols:
   send-all: null

@@ -306,6 +306,8 @@ it("the charts and the animation have the settings that the headline compares", 
     "protocols={ mqtt-sn: { delta: 1 Hz }, resonance: { threshold: 0.1 } }",
     "encoder={ kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }",
     "sweep={ protocols.mqtt-sn.delta: [1 Hz, 3 Hz, 12 Hz], protocols.resonance.threshold: [0.02, 0.05, 0.2] }",
+    // At the round share, the conclusion chooses other settings than the headline compares.
+    "show=[nrmse]",
   ]);
   const { decision, view } = await buildStudyReport(folder, study);
   const [{ sides }] = compareSides(decision, compareStudy(study)).pairs;

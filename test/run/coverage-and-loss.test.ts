@@ -20,14 +20,9 @@ protocols: { mqtt: {} }
 describe("a deployment with coverage gaps", () => {
   it("runs with a warning about unreachable nodes, whose messages count as undelivered", () => {
     const seeds = Array.from({ length: 12 }, (_, i) => `seed=${i}`);
-    const results = seeds.flatMap((seed) => {
-      try {
-        return [runText(field({ spacing: "125 m" }), [seed, "protocols={ mqtt: {}, deadband: { delta: 0 } }"])];
-      } catch (error) {
-        expect(error).toBeInstanceOf(PartitionError);
-        return [];
-      }
-    });
+    const results = seeds.map((seed) =>
+      runText(field({ spacing: "125 m" }), [seed, "protocols={ mqtt: {}, deadband: { delta: 0 } }"]),
+    );
     const partial = results.filter(({ diagnostics }) => valuesOf(diagnostics, "unreachable-nodes"));
     expect(partial.length).toBeGreaterThan(0);
     for (const { protocols } of partial) {
@@ -37,8 +32,8 @@ describe("a deployment with coverage gaps", () => {
     }
   });
 
-  it("is rejected if most nodes are unreachable", () => {
-    expect(() => runText(field({ spacing: "2 km" }))).toThrow(PartitionError);
+  it("is rejected under outOfRange: refuse if most nodes are unreachable", () => {
+    expect(() => runText(field({ spacing: "2 km" }), ["outOfRange=refuse"])).toThrow(PartitionError);
   });
 });
 

@@ -24,7 +24,7 @@ repeat: { seeds: 10 }
 `;
 
 function estimate(timingOf, ...set) {
-  const plan = planStudyFromText(SITE, { file: "site.yaml", set, simulatesOutOfRange: true });
+  const plan = planStudyFromText(SITE, { file: "site.yaml", set });
   const executor = { run: async ({ scenarioJson }) => timingOf(JSON.parse(scenarioJson)) };
   const options = { code: "", executor, budgetS: Infinity };
   return plan.varied.tune ? estimateSearchTime(plan, planSites(plan), options) : estimateGridTime(plan, options);
@@ -74,7 +74,7 @@ describe("the expected time", () => {
 });
 
 it("keeps all probes within the budget, and says if they saw only a start-up", async () => {
-  const plan = planStudyFromText(SITE, { file: "site.yaml", set: ["nodes.count=2,4,6"], simulatesOutOfRange: true });
+  const plan = planStudyFromText(SITE, { file: "site.yaml", set: ["nodes.count=2,4,6"] });
   const spent = [];
   const run = async ({ limits: { cutOffS } }) => {
     spent.push(cutOffS);

@@ -28,10 +28,7 @@ function ownNetworkOverrides([first, ...others]: readonly ArmSummary[]): readonl
   );
 }
 
-/** A sweep simulates nodes that are out of range, which `run` would refuse without this override. */
-export const SIMULATE_OUT_OF_RANGE = "outOfRange=simulate";
-
 /** The overrides that repeat a sweep's runs of these settings. */
 export function chosenRunOverrides(best: readonly ArmSummary[]): readonly string[] {
-  return [...bestSettingOverrides(best), ...ownNetworkOverrides(best), SIMULATE_OUT_OF_RANGE];
+  return [...bestSettingOverrides(best), ...ownNetworkOverrides(best)];
 }

@@ -23,7 +23,7 @@ export {
 } from "../../views/protocols/metric-column.ts";
 export { comparisonAnswer, runAnswer } from "./answer.ts";
 export { answerDiagnostics } from "./answer-diagnostics.ts";
-export { chosenRunOverrides, SIMULATE_OUT_OF_RANGE } from "./best-settings.ts";
+export { chosenRunOverrides } from "./best-settings.ts";
 export { matchedAnswer, unreachedWarnings } from "./matched-answer.ts";
 export { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 export { outlierCommands, type RunCommands } from "./outliers.ts";

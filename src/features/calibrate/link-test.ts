@@ -49,6 +49,7 @@ export function buildTestWorld(
   const scenario = {
     title: "Link test",
     resolved: true,
+    outOfRange: "refuse",
     duration: "1 s",
     nodes: { board, placement, bootSpread: "0 s", clockDrift: "0 ppm" },
     radio,

@@ -29,6 +29,6 @@ export async function loadStoredSettings(folder: string, study: Study, arms: rea
         return [name, { ...Object.fromEntries(ownNetwork), ...parsed(arm, "entry"), ...(title && { title }) }];
       },
     );
-    return { outOfRange: "simulate", ...site, protocols: Object.fromEntries(protocols), resolved: true };
+    return { ...site, protocols: Object.fromEntries(protocols), resolved: true };
   };
 }

@@ -65,7 +65,7 @@ export class SweepPreview {
 
   #plan() {
     if (this.#planned === undefined) {
-      const plan = planStudy({ ...this.#request, seeds: undefined, simulatesOutOfRange: true });
+      const plan = planStudy({ ...this.#request, seeds: undefined });
       this.#planned = { plan, sites: plan.varied.tune && planSites(plan) };
     }
     return this.#planned;

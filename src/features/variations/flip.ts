@@ -8,6 +8,7 @@ import { type AssumedFigure, findAssumedFigures } from "../../run/build/assumed-
 import { build } from "../../run/build/build.ts";
 import { isWithin } from "../../scenario/network-overrides.ts";
 import { problemAt } from "../../scenario/problem.ts";
+import { refusingOutOfRange } from "../../scenario/resolved.ts";
 import type { SweptAxis } from "../../scenario/sweep/axis.ts";
 import type { PlannedFlip } from "../../study/sensitivity-plan.ts";
 import type { Parameters, SweptValue } from "../../study/study.ts";
@@ -77,7 +78,7 @@ function assumedFiguresOf(opened: OpenResult): readonly AssumedFigure[] {
 function findSetupProblem(opened: OpenResult) {
   if (!opened.ok) return opened.problems[0];
   try {
-    build(opened.scenario, opened.text);
+    build(refusingOutOfRange(opened.scenario), opened.text);
     return undefined;
   } catch (error) {
     if (error instanceof SetupError) return error;

@@ -4,7 +4,6 @@ import { SetupError } from "../../run/base/setup-error.ts";
 import { build } from "../../run/build/build.ts";
 import { checkMemory, estimateMemory, type MemoryNeed } from "../../run/build/memory.ts";
 import { formatProblem, inCell, type ScenarioProblem } from "../../scenario/problem.ts";
-import { simulatingOutOfRange } from "../../scenario/resolved.ts";
 import { type Cell, countCells, firstCell, firstCells, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
 import { toChanges, writtenConditions } from "../../scenario/sweep/check-conditions.ts";
 import { type LoadedSweep, type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
@@ -104,7 +103,7 @@ export function checkLoadedCells(
     if (names.length === 0) return [];
     try {
       const scenario = names.length === all.length ? opened.scenario : selectProtocols(opened.scenario, names);
-      const built = build(simulatingOutOfRange(scenario), opened.text);
+      const built = build(scenario, opened.text);
       const cellNeeds = estimateMemory(built);
       checkMemory(cellNeeds, machineBytes);
       needs.push(...cellNeeds);
@@ -158,7 +157,7 @@ function checkConditionRuns(
     const opened = openLoaded(sweep.scenario(withChanges(parameters, toChanges(changes))), request, read);
     if (!opened.ok) return opened.problems.map(inCondition);
     try {
-      const { diagnostics } = build(simulatingOutOfRange(opened.scenario), opened.text);
+      const { diagnostics } = build(opened.scenario, opened.text);
       const isLate = "faults" in changes && diagnostics.some(({ code }) => code === "fault-after-run");
       return isLate
         ? refuse(

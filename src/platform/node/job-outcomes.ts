@@ -41,7 +41,7 @@ export function toOutcome(job: JobBase, arm: JobArm, run: JobRun): SimulationOut
     tookS: run.tookS,
     digest,
     metrics: {
-      ...(job.simulatesOutOfRange ? metricsWithOutOfRange(run.result, name) : protocolResult.metrics),
+      ...metricsWithOutOfRange(run.result, name),
       ...filterColumns(protocolResult.filter),
       ...footingColumns(protocolResult),
       ...run.extraColumns,

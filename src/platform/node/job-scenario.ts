@@ -7,7 +7,6 @@ import { SetupError } from "../../run/base/setup-error.ts";
 import { type CustomKindUse, findCustomKindUses } from "../../scenario/custom-modules.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
-import { simulatingOutOfRange } from "../../scenario/resolved.ts";
 import type { InputHashes, JobArm, JobBase } from "../../study/job.ts";
 import { contentKey } from "../../study/store/cache-keys.ts";
 import type { Request } from "./command.ts";
@@ -31,7 +30,6 @@ export interface ResolvedSource {
   readonly read: ReadFile;
   /** The base of the scenario's relative file names, which messages omit. */
   readonly directory: string;
-  readonly simulatesOutOfRange: boolean | undefined;
   /** The name of each arm in the scenario, by the arm's id. */
   readonly protocolNames: ReadonlyMap<number, string>;
 }
@@ -52,14 +50,14 @@ const loaderCache = new BoundedCache<ScenarioLoader>(16);
 
 /** Returns the source of the scenario in which `arms` are the protocols of a study's job. */
 export function resolvedSource(job: JobBase, arms: readonly JobArm[], read: ReadFile): ResolvedSource {
-  const { seed, hashes, directory, simulatesOutOfRange } = job;
+  const { seed, hashes, directory } = job;
   const protocolNames = uniqueProtocolNames(arms);
   const protocols = Object.fromEntries(arms.map(({ id, entry }) => [protocolNames.get(id), JSON.parse(entry)]));
   const text = JSON.stringify({ ...JSON.parse(job.scenarioJson), title: "sweep", protocols });
   const file = join(directory, PSEUDO_FILE);
   const loader = loaderCache.get(`${file}\n${text}`, () => new ScenarioLoader(text, { file }));
   const request = { file, seed, set: [] };
-  return { kind: "resolved", request, hashes, loader, read, directory, simulatesOutOfRange, protocolNames };
+  return { kind: "resolved", request, hashes, loader, read, directory, protocolNames };
 }
 
 /** Arms keep their protocol's name for messages, and repeated names get a number. */
@@ -89,8 +87,7 @@ export function openJobScenario<Source extends JobSource>(
     const command = isResolved ? "sweep" : "run";
     return { ok: false, failure: `${changed.written} has changed since the ${command} began: restart the ${command}.` };
   }
-  const scenario = isResolved && source.simulatesOutOfRange ? simulatingOutOfRange(opened.scenario) : opened.scenario;
-  return { ...opened, scenario, source, userModules: findCustomKindUses(opened.scenario.settings) };
+  return { ...opened, source, userModules: findCustomKindUses(opened.scenario.settings) };
 }
 
 /** Words an error that the set-up or the simulation of a job's scenario has thrown. */

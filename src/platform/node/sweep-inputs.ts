@@ -11,7 +11,6 @@ import type { FileTexts } from "../../run/site/file-texts.ts";
 import type { StoredVectors } from "../../run/store/stored-vectors.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { FileKind } from "../../scenario/file-references.ts";
-import { simulatingOutOfRange } from "../../scenario/resolved.ts";
 import { neuralEncoders } from "../../scenario/trained-encoders.ts";
 import type { InputHashes } from "../../study/job.ts";
 import { contentKey } from "../../study/store/cache-keys.ts";
@@ -102,7 +101,7 @@ export class InputFiles {
   encodeTexts(): readonly StoredVectors[] {
     return [...new Set(this.withNetworks.values())].map(({ scenario, text }) => {
       try {
-        if (text.usedVectors!.networks.size === 0) build(simulatingOutOfRange(scenario), text);
+        if (text.usedVectors!.networks.size === 0) build(scenario, text);
       } catch (error) {
         // The check of the cells reports any other error, with its cell.
         if (error instanceof SetupError && error.path.includes("encoder"))

@@ -63,7 +63,7 @@ export function buildProtocol(built: BuiltWorld, name: string, settings: Protoco
   const thresholdWarnings = checkTextThreshold(setup, encoderUse);
   const onLog = checkMovedThreshold(setup);
   const traits = model.diagnosticTraits?.(entry as never, context) ?? {};
-  const lorawan = checkLorawan(built, own, settings.outOfRange === "simulate");
+  const lorawan = checkLorawan(built, own, settings.outOfRange !== "refuse");
   const { routes, ...routing } = planRouting(built, name, own);
   const remarks = [lorawan, routing, messageAirtimeNotes(name, own, built), ...layerRemarks(setup, layers)];
   const ofEncoder = encoderWarnings(setup, encoderUse);

@@ -532,7 +532,7 @@ function planNetwork(
 ): NetworkPlan {
   const { seed, topology, radio, channel } = settings;
   const { gateways, mains, relays, placement, board, currents, groups, clockDrift: clockTolerancePpm } = settings.nodes;
-  const simulatesOutOfRange = settings.outOfRange === "simulate";
+  const simulatesOutOfRange = settings.outOfRange !== "refuse";
   const common = { seed, ...site, gateways, text, simulatesOutOfRange };
   const roles = { mains, relays, groups, originals: site.originals, simulatesOutOfRange };
   const radioNodes = { ...roles, board, currents, clockTolerancePpm, channel };

@@ -43,6 +43,8 @@ export interface UnreachableAdvice {
   readonly isIntended?: boolean;
   /** The same by the scenario's `outOfRange`, which does not change the links in use. */
   readonly simulatesOutOfRange?: boolean | undefined;
+  /** The seed draws the links' shadowing. */
+  readonly hasObstacles?: boolean;
 }
 
 /** The changes that hints may offer for a radio. Abstract links never sleep, so theirs are not used. */
@@ -127,7 +129,7 @@ export function placeNodes({ seed, names, gateways, placement, text, ...options 
 export function checkReachability(
   graph: Graph,
   vertices: NetworkPlan["vertices"],
-  { path, advice, isIntended, simulatesOutOfRange }: UnreachableAdvice,
+  { path, advice, isIntended, simulatesOutOfRange, hasObstacles }: UnreachableAdvice,
   leaves?: Uint8Array,
 ): Diagnostic[] {
   const hasGateway = vertices.some(({ isGateway }) => isGateway);
@@ -149,7 +151,7 @@ export function checkReachability(
   }
   const listed =
     unreachable.length > NAMES_SHOWN ? `${unreachable.slice(0, NAMES_SHOWN).join(", ")} …` : unreachable.join(", ");
-  const text = `${unreachable.length} of ${sensing} nodes cannot reach ${target} over reliable links (${listed}), and what gets lost counts as not delivered.`;
+  const text = `${unreachable.length} of ${sensing} nodes cannot reach ${target} over reliable links (${listed}), and what gets lost counts as not delivered.${hasObstacles ? " Other seeds have other obstacles." : ""}`;
   return [
     diagnose("unreachable-nodes", text, { path: path.join("."), values: { nodes: unreachable, total: sensing } }),
   ];

@@ -188,7 +188,8 @@ function planPlaced(settings: PlacedSettings, placed: PlacedNodes, movement?: Mo
       rowsOnOne,
     );
   const loss = buildLoss(channel?.loss ?? { kind: "none" }, ["channel", "loss"]);
-  const site = planSite(settings, { vertices, positions, loss, unreachable: placementAdvice(radio), rowsOfSite });
+  const unreachable = { ...placementAdvice(radio), hasObstacles: (channel?.pathLoss.shadowing ?? 0) > 0 };
+  const site = planSite(settings, { vertices, positions, loss, unreachable, rowsOfSite });
   // The reach at time 0 says little about nodes that move.
   const ofSite = moving ? site.diagnostics.filter((diagnostic) => !isAboutReach(diagnostic)) : site.diagnostics;
   const ofFloors = channel === undefined ? [] : floorDiagnostics(placed, channel.pathLoss.floorLoss);

@@ -67,7 +67,7 @@ export function computeCacheKeys(
       }),
     ),
   );
-  // A sweep simulates nodes that are out of range, whether or not its scenario says so.
+  // Nodes that are out of range are simulated, whether or not the scenario says so.
   const { outOfRange, ...simulated } = byContent.world;
   const world = { key: hashData(outOfRange === "simulate" ? simulated : byContent.world), settings: byPath.world };
   const arms = Object.entries(byPath.protocols).map(([protocol, entry]) => ({

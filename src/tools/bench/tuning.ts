@@ -73,7 +73,7 @@ async function timed<T>(work: () => Promise<T>): Promise<readonly [T, number]> {
 async function search(site: string, folder: string, seed: string, set: readonly string[] = []) {
   const threads = new ThreadPool();
   try {
-    const plan = planStudy({ file: fileOf(site), seed, set, seeds: undefined, simulatesOutOfRange: true });
+    const plan = planStudy({ file: fileOf(site), seed, set, seeds: undefined });
     const tuned = await tuneStudy(plan, folder, code, { threads });
     const { searches } = tuned!.amendHeader(plan.header(plan.seeds, code, undefined)).search!;
     return { plan: planStudy(tuned!.request), searches };
@@ -132,7 +132,6 @@ async function measureSite(site: string, folder: string) {
     seed: `${site}/fresh`,
     set: [],
     seeds: freshSeeds,
-    simulatesOutOfRange: true,
   };
   const { study } = await sweep(request, join(folder, "fresh"), code);
   const { objective, limits } = poseQuestion(study);

@@ -1,5 +1,5 @@
 /**
- * In a sweep, a node that is out of range on some seeds (through shadowing) counts as delivering nothing instead of failing the run.
+ * In a sweep as in a single run, a node that is out of range on some seeds (through shadowing) counts as delivering nothing instead of failing the run.
  * An arm is one protocol at one setting, and its `worlds` are its metrics by seed. A cell is one combination of swept values, and a
  * digest a hash of a run's events. `called` runs the command line. Later tests reuse the folder that the first one writes.
  */
@@ -12,6 +12,7 @@ import { sweep } from "../../../src/features/sweep/index.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
+import { runDerived } from "../../support/scenarios.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();
@@ -63,8 +64,10 @@ describe("a sweep over distance", () => {
     expect((await called("replay", at("one"), "--verify")).code).toBe(0);
   });
 
-  it("a single run still refuses such a seed", async () => {
-    expect((await called("run", file, "--seed=1/2", "--set", "nodes.placement.spacing=400 m")).code).toBe(2);
+  it("a single run simulates such a seed too, unless the scenario refuses it", async () => {
+    const far = [file, "--seed=1/2", "--set", "nodes.placement.spacing=400 m"];
+    expect((await called("run", ...far)).code).toBe(0);
+    expect((await called("run", ...far, "--set", "outOfRange=refuse")).code).toBe(2);
   });
 
   it("fails those seeds with outOfRange: refuse, and gives the others the same results", async () => {
@@ -109,11 +112,11 @@ it.each([
   ["RPL and TLS", { nodes: far, radio: lpl, routing: "rpl", security: "tls" }, USUAL],
   ["LoRa", { nodes: { ...far, board: "rak4631" }, radio: { kind: "lora", preset: "LongFast" } }, [...USUAL, "lorawan"]],
   ["Wi-Fi", { nodes: { ...far, board: "esp32" }, radio: "wifi" }, USUAL],
-  ["Bluetooth LE", { nodes: far, radio: "ble" }, ON_ANY_RADIO],
+  ["Bluetooth LE", { nodes: far, radio: "ble", oversizedMessages: "simulate" }, ON_ANY_RADIO],
   ["disconnected links", disconnected, [...USUAL, "latent-stream"]],
   ["disconnected radios", { ...disconnected, radio: lpl }, USUAL],
-])("with %s, every protocol has a PDR of 0 when out of range", async (_, network, names) => {
-  const { study } = await sweep({
+])("with %s, every protocol has a PDR of 0 when out of range, in a run as in a sweep", async (_, network, names) => {
+  const scenario = {
     title: "Out of range",
     duration: "10 min",
     warmup: "0 s",
@@ -123,10 +126,13 @@ it.each([
       names.map((name) => [name, name.startsWith("resonance") ? { threshold: 0.35 } : null]),
     ),
     ...network,
-  });
+  };
+  const { study } = await sweep(scenario);
   const expected = names.map((protocol) => ({ protocol, worlds: [{ deliveryRatio: 0, settledDeliveryRatio: 0 }] }));
   expect(study.arms).toMatchObject(expected);
   expect(study.warnings.filter((one) => one.includes("1 of 1 seeds"))).toHaveLength(1);
+  const single = runDerived(JSON.stringify(scenario));
+  expect(names.map((name) => single.protocols[name].metrics.deliveryRatio)).toEqual(names.map(() => 0));
 });
 
 it.each([
@@ -137,6 +143,5 @@ it.each([
   await sweepJson(file, "--set", `nodes.placement.spacing=${spacing}`, "--seeds=2", "--out", folder);
   const { options } = (await loadExampleRun(folder, concludeStudy(await loadStoredStudy(folder))))!;
   const words = execFileSync("sh", ["-c", `printf '%s\\n' ${options}`], { encoding: "utf8" }).split("\n");
-  expect(options.includes("outOfRange")).toBe(isOutOfRange);
   expect((await called("run", join(folder, "scenario.yaml"), ...words.slice(0, -1))).code).toBe(0);
 });

@@ -37,7 +37,7 @@ function simulateOnce(job) {
 /** Returns all that a search leaves behind, but for its timings. */
 async function search(name, workers, begin) {
   const folder = join(temporary.folder, name);
-  const plan = planStudy({ file, set: [], seed: undefined, seeds: undefined, simulatesOutOfRange: true });
+  const plan = planStudy({ file, set: [], seed: undefined, seeds: undefined });
   const tuned = await tuneStudy(plan, folder, "1", { workers, threads: new ThreadPool(begin), survivesThreads: true });
   const db = new DatabaseSync(join(folder, "search", "results.sqlite"));
   const [runs, arms, meta] = [

@@ -35,7 +35,6 @@ const requestOf = (file: string): StudyRequest => ({
   set: [],
   seed: undefined,
   seeds: undefined,
-  simulatesOutOfRange: true,
 });
 
 /** Searches a scenario. Returns the chosen protocols, the sweep that confirms them, and the path of `tuned.yaml`. */

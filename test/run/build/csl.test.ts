@@ -84,7 +84,8 @@ describe("a leaf that listens once a second", () => {
 
 describe("CSL leaves are rejected", () => {
   const line = "count: 3, gateways: 1, placement: { kind: line, spacing: 32 m, gateway: end }";
-  const refusal = (...settings: Parameters<typeof text>) => setupErrorOf(() => built(...settings));
+  const refusal = (...settings: Parameters<typeof text>) =>
+    setupErrorOf(() => build(scenarioOf(text(...settings), ["outOfRange=refuse"]), () => ""));
 
   it("if they would have to relay, with a remedy", () => {
     const { path, hint } = refusal("listening: csl", line);

@@ -140,7 +140,7 @@ protocols: { send-all: }
 `;
     const built = (set: readonly string[]) => run(scenarioOf(field, ["duration=1 s", ...set]), () => "");
     expect(() => built([])).toThrow(/^nodes\.gateways: .*100000 nodes.* 65534/);
-    expect(() => built(["nodes.count=50"])).toThrow(PartitionError);
+    expect(() => built(["nodes.count=50", "outOfRange=refuse"])).toThrow(PartitionError);
   });
 });
 

@@ -80,7 +80,7 @@ describe("a site whose signals are below the CCA threshold", () => {
     // The first leaf polls the gateway, which needs no wake-up.
     [["radio.leaves=sleepy-leaf"], /no parent in range/],
   ])("is refused, unless a lower threshold is written: %j", (set, refusal) => {
-    expect(() => outcome(60, ...set)).toThrow(refusal);
+    expect(() => outcome(60, ...set, "outOfRange=refuse")).toThrow(refusal);
     expect(outcome(60, ...set, "radio.ccaThreshold=5 dB")).toMatchObject({ codes: ["cca-below-board"], pdr: 1 });
   });
 
@@ -93,7 +93,7 @@ describe("a site whose signals are below the CCA threshold", () => {
     ["always-on", false],
     ["tsch", false],
   ])("has that threshold in its refusal only if the mode wakes on it: %s", (mode, isNamed) => {
-    const refusal = () => outcome(500, `radio.listening=${mode}`);
+    const refusal = () => outcome(500, `radio.listening=${mode}`, "outOfRange=refuse");
     expect(refusal).toThrow(/out of reach/);
     expect(refusal).toThrow(isNamed ? /CCA threshold/ : /^(?!.*CCA threshold)/s);
   });

@@ -141,7 +141,7 @@ describe("the part of a large site on which it is tuned", () => {
     const rows = [0, 500].flatMap((x) => [`g${x},${x},1,6,gateway`, ...tower(x)]);
     temporary.write("places.csv", [`name,x,y,${column},role`, ...rows].join("\n"));
     const file = temporary.write("site.yaml", `${SITE}verdict: { require: [pdr >= 90 %] }\ntune: auto\n`);
-    const plan = planStudy({ file, set: [], simulatesOutOfRange: true });
+    const plan = planStudy({ file, set: [] });
     const [whole, part] = [{}, planSites(plan)[0].parts.cell.cutOut].map((changes) => {
       const { scenario, text } = plan.open({}, changes);
       const { positions, floorHeightM } = buildWorld(scenario, text);

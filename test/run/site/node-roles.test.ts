@@ -13,6 +13,7 @@ import { setupErrorOf } from "../setup-errors.ts";
 
 /** node-1, node-2, the gateway, node-3, node-4: the outer ones need the inner ones. */
 const LINKS = "topology: { kind: line }";
+const REFUSING = `${LINKS}\noutOfRange: refuse`;
 const FIELD = `channel: { pathLoss: { kind: log-distance, exponent: 3, referenceLoss: 46.6777 dB } }`;
 const RADIO = `radio: ieee802154\n${FIELD}`;
 const LINE = "placement: { kind: line, spacing: 50 m }, ";
@@ -80,7 +81,7 @@ describe("nodes.mains", () => {
     expect(built({ nodes: "mains: [node-2]" }).diagnostics).toMatchObject([
       { code: "unreachable-nodes", path: "nodes.mains", values: { nodes: ["node-4"], total: 4 } },
     ]);
-    expect(() => built({ nodes: "mains: [node-1]" })).toThrow("2 of 4 nodes");
+    expect(() => built({ nodes: "mains: [node-1]", network: REFUSING })).toThrow("2 of 4 nodes");
     expect(setupErrorOf(() => built({ nodes: "mains: relays", audience: "all" }))).toMatchObject({
       path: ["nodes", "mains"],
       hint: expect.stringContaining("gateways: 1"),
@@ -119,7 +120,7 @@ describe("nodes.relays", () => {
     expect(valuesOf(built({ nodes: "relays: [node-2]" }).diagnostics, "unreachable-nodes")).toMatchObject({
       nodes: ["node-4"],
     });
-    expect(() => built({ nodes: "relays: [node-1]" })).toThrow(/^nodes\.relays: .*2 of 4 nodes/);
+    expect(() => built({ nodes: "relays: [node-1]", network: REFUSING })).toThrow(/^nodes\.relays: .*2 of 4 nodes/);
   });
 
   it("use low-power listening, while mains-powered nodes are always on and leaves sleep", () => {

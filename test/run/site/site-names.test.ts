@@ -84,7 +84,7 @@ describe("a mesh defined by a neighbour table", () => {
     expect(
       valuesOf(built(LORA, faint, ["radio.preset=LongModerate"]).diagnostics, "unreachable-nodes"),
     ).toBeUndefined();
-    expect(() => built(LORA, faint)).toThrow(PartitionError);
+    expect(() => built(LORA, faint, ["outOfRange=refuse"])).toThrow(PartitionError);
     const ieee802154 = "topology: { kind: file, path: x, snrBandwidth: 250 kHz }\nradio: ieee802154";
     expect(() => built(ieee802154, faint)).toThrow("topology.snrBandwidth");
   });

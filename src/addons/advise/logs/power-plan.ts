@@ -6,6 +6,7 @@ import { SetupError } from "../../../run/base/setup-error.ts";
 import { buildWorld } from "../../../run/build/world.ts";
 import type { BuiltWorld } from "../../../run/plan/built-world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
+import { refusingOutOfRange } from "../../../scenario/resolved.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import { toSweptValue } from "../../../scenario/sweep/format-value.ts";
 import type { DeviceSetting } from "./radio-options.ts";
@@ -118,8 +119,8 @@ export function countInWorstSeed(
 ): number | undefined {
   const opened = openScenarioText(topology, request);
   if (!opened.ok) return undefined;
-  const { scenario, text } = opened;
-  const build = (seed: string) => buildWorld({ ...scenario, settings: { ...scenario.settings, seed } }, text);
+  const scenario = refusingOutOfRange(opened.scenario);
+  const build = (seed: string) => buildWorld({ ...scenario, settings: { ...scenario.settings, seed } }, opened.text);
   try {
     return Math.max(...seeds.map((seed) => countIn(build(seed))));
   } catch (error) {

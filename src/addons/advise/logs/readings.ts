@@ -9,6 +9,7 @@ import { buildSensor } from "../../../run/site/sensor.ts";
 import type { AlarmRule } from "../../../run/truth/alarm-intervals.ts";
 import { rulesFor } from "../../../run/truth/evaluation-rules.ts";
 import { EventFinder, GroundTruth } from "../../../run/truth/ground-truth.ts";
+import { refusingOutOfRange } from "../../../scenario/resolved.ts";
 
 /** One sensor's readings. */
 export interface ReadingSeries {
@@ -58,7 +59,7 @@ export function loadReadings(
   request: Request,
 ): Readings & Pick<BuiltWorld, "encoding"> {
   return withSetupErrors(request, scenario, () => {
-    const { world, audience, encoding } = buildWorld(scenario, text);
+    const { world, audience, encoding } = buildWorld(refusingOutOfRange(scenario), text);
     const { nodes } = world;
     const sensing = nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [{ sensor, node }]));
     // Further nodes replay the same readings at other offsets.

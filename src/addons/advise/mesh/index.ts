@@ -6,6 +6,7 @@ import { openScenarioText, setupProblem } from "../../../platform/node/scenario-
 import { PartitionError } from "../../../run/base/setup-error.ts";
 import { buildWorld } from "../../../run/build/world.ts";
 import { type NetworkConnectivity, networkConnectivity } from "../../../run/plan/connectivity.ts";
+import { refusingOutOfRange } from "../../../scenario/resolved.ts";
 import type { ParsedMesh } from "../../importers/api.ts";
 import { OptionError } from "../logs/advice-options.ts";
 import { buildMeshGraph } from "./mesh-file.ts";
@@ -108,7 +109,7 @@ function simulateConnectivity(text: string, file: string, set: string[] = []): N
   const request = { file, seed: undefined, set };
   const opened = requireOpened(openScenarioText(text, request));
   try {
-    return networkConnectivity(buildWorld(opened.scenario, opened.text));
+    return networkConnectivity(buildWorld(refusingOutOfRange(opened.scenario), opened.text));
   } catch (error) {
     if (error instanceof PartitionError) return undefined;
     throw new ScenarioError([setupProblem(request, opened.scenario, error)]);

@@ -68,10 +68,12 @@ it("names the settings that make lossy links unusable", () => {
   const table = (pdr: number) => `node,neighbour,pdr\ngateway,a,${pdr}\na,b,${pdr}\ngateway,c,${pdr}`;
   const hint = (part: string) => expect.objectContaining({ hint: expect.stringContaining(part) });
   // A link with a PDR of 0.89 is below the CCA threshold, so it cannot wake a node in low-power listening (LPL).
-  expect(() => simulated(table(0.89), TOPOLOGY, ["radio.listening=lpl"])).toThrow(hint("radio.listening"));
+  expect(() => simulated(table(0.89), TOPOLOGY, ["radio.listening=lpl", "outOfRange=refuse"])).toThrow(
+    hint("radio.listening"),
+  );
   // With the radio always on, 0.87 and 0.89 are both usable, but 0.03 is not.
   expect(simulated(table(0.87)).links).toHaveLength(3);
-  expect(() => simulated(table(0.03))).toThrow(hint("omit radio"));
+  expect(() => simulated(table(0.03), TOPOLOGY, ["outOfRange=refuse"])).toThrow(hint("omit radio"));
   expect(simulated(table(0.89)).links).toHaveLength(3);
 });
 
@@ -127,7 +129,9 @@ describe("the warnings of a file parser", () => {
 
   it("explain a network that is out of reach", () => {
     const hint = expect.stringContaining("x (m)");
-    expect(() => simulated(DEGREES.replaceAll("8.1002", "8.2"), PLACEMENT)).toThrow(expect.objectContaining({ hint }));
+    expect(() => simulated(DEGREES.replaceAll("8.1002", "8.2"), PLACEMENT, ["outOfRange=refuse"])).toThrow(
+      expect.objectContaining({ hint }),
+    );
   });
 
   it("are absent if the file is simulated as written", () => {

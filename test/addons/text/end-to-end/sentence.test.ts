@@ -73,7 +73,6 @@ it.each([
 ])("before %s is downloaded, `validate` gives the warnings that need no vectors", async (encoder, codes) => {
   const { hub, json, write } = await createSite(encoder);
   const scenario = `
-outOfRange: simulate
 nodes: { count: 2, gateways: 1, placement: { kind: line, spacing: 5 km } }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 sensor: { kind: text, file: log.csv }

@@ -104,7 +104,7 @@ describe("one leaf", () => {
 
   it("is in range down to the sensitivity, and no farther", () => {
     expect(metricsOf("", radiusFor(-89.98)).pdr).toBe(1);
-    expect(() => metricsOf("", radiusFor(-90.02))).toThrow("out of reach");
+    expect(() => metricsOf("", radiusFor(-90.02), "outOfRange=refuse")).toThrow("out of reach");
   });
 
   it("loses frames at the rate that its BER implies", () => {

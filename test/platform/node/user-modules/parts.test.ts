@@ -53,7 +53,7 @@ describe("the example", () => {
     const before = resultIn(example(family), ...set);
     expect(before.violations).toEqual([]);
     expect(before.metrics.deliveryRatio).toBe(1);
-    const after = () => figureOf(resultIn(example(family, { passage, instead }), ...set));
+    const after = () => figureOf(resultIn(example(family, { passage, instead }), ...set, "outOfRange=refuse"));
     if (metric === "") expect(after).toThrow("out of reach");
     else expect(Math.sign(after() - figureOf(before))).toBe(way === "rises" ? 1 : -1);
   });

@@ -102,7 +102,7 @@ describe("a gateway", () => {
 describe("nodes that do not relay", () => {
   it("must be in range of a gateway, whereas relays extend the range", () => {
     const far = ["nodes.count=4", "nodes.placement.spacing=60 m"];
-    expect(() => runText(beacons(), far)).toThrow(
+    expect(() => runText(beacons(), [...far, "outOfRange=refuse"])).toThrow(
       setupError({ path: ["nodes", "placement"], hint: expect.stringContaining("radio.scan") }),
     );
     const { hops } = metricsOf(beacons({ radio: "scan: relays" }), far);

@@ -62,6 +62,6 @@ parentPort!.postMessage({
     ),
   ),
   ...(await breakEven()),
-  outOfReach: refusalOf(textOf("{ send-all: }", "", "9 km")),
+  outOfReach: refusalOf(textOf("{ send-all: }", "outOfRange: refuse", "9 km")),
   lorawan: refusalOf(textOf("{ lorawan: }")),
 });

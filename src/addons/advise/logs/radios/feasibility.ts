@@ -12,6 +12,7 @@ import { messageAirtime } from "../../../../run/checks/message-fit.ts";
 import type { BuiltProtocol } from "../../../../run/plan/built-protocol.ts";
 import type { BuiltWorld } from "../../../../run/plan/built-world.ts";
 import type { FreeSettings } from "../../../../scenario/description.ts";
+import { refusingOutOfRange } from "../../../../scenario/resolved.ts";
 import type { RadioOption } from "../radio-options.ts";
 import type { Readings } from "../readings.ts";
 import { type AdviceSpace, appliesTo, thresholdParameter } from "../search-space.ts";
@@ -38,8 +39,9 @@ export function keepFeasible<Q extends FeasibilityQuestion>(
   request: Request,
 ): Q {
   const settings = JSON.stringify({ ...question.world, protocols: question.protocols });
-  const { scenario, text } = requireOpened(openScenarioText(settings, request));
-  const built = buildWorld(scenario, text);
+  const opened = requireOpened(openScenarioText(settings, request));
+  const scenario = refusingOutOfRange(opened.scenario);
+  const built = buildWorld(scenario, opened.text);
   const fits = Object.keys(question.protocols).flatMap((name): readonly ProtocolFit[] => {
     try {
       const protocol = buildProtocol(built, name, scenario.settings);

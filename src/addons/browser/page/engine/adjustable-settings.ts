@@ -1,11 +1,12 @@
 /** Selects the scenario settings that the what-if panel offers, with their steps. */
+
 import { US_PER_DAY } from "../../../../../models/base/units.ts";
 import { createMedium } from "../../../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { formatCommand } from "../../../../platform/node/command.ts";
 import { build } from "../../../../run/build/build.ts";
 import { isWithin, overriddenPaths } from "../../../../scenario/network-overrides.ts";
-import type { Scenario } from "../../../../scenario/resolved.ts";
+import { refusingOutOfRange, type Scenario } from "../../../../scenario/resolved.ts";
 import { offersRpl, overridesWithoutTuning } from "../../../../scenario/tune/tune-defaults.ts";
 import { isInference } from "../../../../study/candidates.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
@@ -159,7 +160,7 @@ function keepValidSteps(setting: AdjustableSetting | undefined, isValid: IsValid
 function tryBuildWorld(spec: RunSpec, set: readonly string[]): (Scenario & { readonly world: WorldSpec }) | undefined {
   try {
     const { scenario, text } = openRunSpec({ ...spec, set: [...(spec.set ?? []), ...set] }).opened;
-    return { ...scenario, world: build(scenario, text).world };
+    return { ...scenario, world: build(refusingOutOfRange(scenario), text).world };
   } catch {
     return undefined;
   }

@@ -51,6 +51,9 @@ export const environments = {
 
 export type EnvironmentName = keyof typeof environments;
 
+/** The name of the channel that has nothing but the defaults of its settings: no obstacles, and no fading. */
+export const IDEAL_ENVIRONMENT = "ideal";
+
 /** The environment of that name, if there is one. */
 export function findEnvironment(name: unknown): Environment | undefined {
   return typeof name === "string" && Object.hasOwn(environments, name)

@@ -4,6 +4,7 @@ description: >
   published. How much of the saving is due to the transport, and how much to the filter, with each filter tuned?
 seed: published-hour
 nodes: { count: 1, bootSpread: 0 s, samplingPhase: aligned, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: sleepy-leaf, pollInterval: 10 min } }
 routing: known # there is only one hop
 battery: cr2032

@@ -6,6 +6,7 @@ description: >
   and energy than with MQTT.
 seed: published-claims
 nodes: { count: 1, bootSpread: 0 s, samplingPhase: aligned, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 sensor: { kind: published-vibration }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }

@@ -1,7 +1,7 @@
 /** The `channel` section: propagation, fading and loss between radios. */
 
 import { choice, quantity, setting, variant } from "../../models/base/parameters.ts";
-import { type EnvironmentName, environments } from "../../models/channel/environments.ts";
+import { type EnvironmentName, environments, IDEAL_ENVIRONMENT } from "../../models/channel/environments.ts";
 import { fadings, selectiveFading, slowFading } from "../../models/channel/fading.ts";
 import { pathLosses } from "../../models/channel/path-loss.ts";
 import { CORRELATION_DISTANCE_M } from "../../models/channel/spatial-shadowing.ts";
@@ -19,8 +19,8 @@ export const channelSetting = setting({
   doc: "The radio channel between nodes. With a topology it needs a radio, and has no pathLoss or links.",
   optional: true,
   members: {
-    environment: choice(Object.keys(environments) as EnvironmentName[], {
-      doc: "Sets exponent, shadowing, fading and slowFading to typical values, unless they are given. With a topology, only the fading. Left out: an idealised channel.",
+    environment: choice([...(Object.keys(environments) as EnvironmentName[]), IDEAL_ENVIRONMENT], {
+      doc: "Sets exponent, shadowing, fading and slowFading to typical values, unless they are given. With a topology, only the fading. ideal sets none of them. Asked for if placed nodes have no channel section; otherwise left out: ideal.",
       optional: true,
     }),
     pathLoss: variant(pathLosses, { doc: "Path loss model.", default: "log-distance" }),

@@ -3,7 +3,7 @@
 import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import type { Board } from "../../models/board/board.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
-import { findEnvironment } from "../../models/channel/environments.ts";
+import { findEnvironment, IDEAL_ENVIRONMENT } from "../../models/channel/environments.ts";
 import { BAND_HZ, defaultReferenceLoss } from "../../models/channel/path-loss.ts";
 import { networkOf } from "../../models/encoder/text-network.ts";
 import { DEFAULT_RADIO } from "../../sim/radio/catalogue.ts";
@@ -93,6 +93,9 @@ export function expandSite(root: MutableSettings): void {
     if (!isSettings(channel)) continue;
     expandLoss(channel);
     root[key] = withEnvironment(channel, topology !== undefined);
+    // Any topology has the ideal channel, also one without a radio, so a sweep's layouts can share that answer.
+    if (key === "channel" && channel.environment === IDEAL_ENVIRONMENT && Object.keys(channel).length === 1)
+      delete root.channel;
   }
   if (root.expect !== undefined) root.expect = expandExpect(root.expect);
   inferGateways(root);
@@ -121,7 +124,10 @@ export function expandRadio(root: MutableSettings): void {
 
 /** Fills in the settings that the channel's environment defines and the scenario omits. A model of another kind stays as written. */
 function withEnvironment(channel: MutableSettings, hasTopology: boolean): MutableSettings {
-  const environment = findEnvironment(channel.environment);
+  const { environment: name, ...stated } = channel;
+  // Without its name, the ideal channel has the same stored settings and cache keys however it was written.
+  if (name === IDEAL_ENVIRONMENT) return stated;
+  const environment = findEnvironment(name);
   if (environment === undefined) return channel;
   const { pathLoss, fading, slowFading } = environment;
   const defaults = { ...(!hasTopology && { pathLoss: { kind: "log-distance", ...pathLoss } }), fading, slowFading };

@@ -2,6 +2,7 @@ title: 1,000 ESP32s around one access point, in deep sleep between samples
 seed: bench
 duration: 1 d
 nodes: { count: 1000, board: esp32, placement: { kind: grid, spacing: 2 m, columns: 32 } }
+channel: { environment: ideal }
 radio: wifi
 battery: { kind: linear, capacity: 2000 mAh }
 sensor:

@@ -18,6 +18,7 @@ const resultOf = async (...words: readonly string[]): Promise<RunResult> =>
 /** The jamming outlasts the clients' queues. */
 const JAMMED = `duration: 3 min
 nodes: { count: 2, board: esp32, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: wifi, sleep: light }
 battery: li-ion-18650
 traffic: { kind: periodic, every: 3 s, size: 80 B }

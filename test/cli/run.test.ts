@@ -71,6 +71,7 @@ describe("run", () => {
   it("--only leaves a refusal as it is", async () => {
     const text = `duration: 1 min
 nodes: { count: 3, placement: { kind: grid, spacing: 5 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: episodes, every: 5 s, baseline: 50, noise: 5, episode: { every: 2 min, lasts: 30 s, magnitude: [15, 25] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20, 80] }
@@ -137,6 +138,7 @@ protocols: { mqtt: , resonance: { threshold: 0.35, alignment: { encoders: 3, wit
       `title: contended
 duration: 20 s
 nodes: { count: 8, bootSpread: 0 s, samplingPhase: aligned, clockDrift: 0 ppm, placement: { kind: grid, spacing: 30 m, columns: 4 } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: always-on }
 sensor: { kind: vibration, every: 2 s }
 protocols: { send-all: }
@@ -282,7 +284,14 @@ describe("validate", () => {
 
   it("accepts a file whose open question only its sweep answers", async () => {
     const open = ["--set", "radio=ieee802154", "--set", "battery=cr2032", "--set", "protocols=[mqtt-sn]"];
-    const site = ["--set", "topology=null", "--set", "nodes={count: 2, placement: {kind: line, spacing: 5 m}}"];
+    const site = [
+      "--set",
+      "topology=null",
+      "--set",
+      "nodes={count: 2, placement: {kind: line, spacing: 5 m}}",
+      "--set",
+      "channel.environment=ideal",
+    ];
     const validated = async (sweep: string) =>
       JSON.parse((await called("validate", file, "--json", ...open, ...site, "--set", `sweep=${sweep}`)).stdout);
     expect(await validated("{radio.listening: [sleepy-leaf, tsch]}")).toMatchObject({

@@ -83,6 +83,7 @@ it("keeps a default that depends on an omitted protocol", () => {
   const text = `title: LoRa
 duration: 1 h
 nodes: { count: 3, placement: { kind: grid, spacing: 100 m } }
+channel: { environment: ideal }
 radio: { kind: lora }
 sensor: { kind: vibration }
 protocols: { mqtt: {}, send-all: {} }

@@ -12,6 +12,7 @@ const file = temporary.write(
   "tuned.yaml",
   `duration: 1 h
 nodes: { count: 4, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: ieee802154
 battery: cr2032
 sensor: { kind: vibration, every: 60 s }

@@ -138,6 +138,7 @@ it("names the cell (combination of swept values) that repeats an arm, also after
 seed: one
 duration: 1 min
 nodes: { count: 3, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 20 m, columns: 3 } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: always-on }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 10 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 protocols: { mqtt: { qos: 0 } }

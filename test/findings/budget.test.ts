@@ -13,6 +13,7 @@ function simulatedDays(board: string) {
     duration: "3 h",
     warmup: "1 h",
     nodes: { count: 4, board, placement: { kind: "line", spacing: "72 m", gateway: "end" } },
+    channel: { environment: "ideal" },
     radio: { kind: "ieee802154", txPower: "8 dBm", listening: { interval: "250 ms", guard: "2 ms" } },
     battery: "cr2032",
     traffic: { kind: "periodic", every: "10 min", size: "20 B" },

@@ -13,6 +13,7 @@ title: A fine and a coarse filter
 duration: 15 min
 warmup: 0 s
 nodes: { count: 2, placement: { kind: grid, spacing: 5 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
 battery: cr2032
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 5 min, lasts: 1 min, magnitude: [15 Hz, 30 Hz] } }

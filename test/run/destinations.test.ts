@@ -253,6 +253,7 @@ title: Commands from the gateway to valves
 duration: 1 h
 warmup: 50 s
 nodes: { count: 20, placement: { kind: grid, spacing: 40 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 battery: cr2032
 sensor: none

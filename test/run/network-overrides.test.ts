@@ -18,6 +18,7 @@ const TEXT = `
 title: Overrides
 duration: 5 min
 nodes: { count: 4, placement: { kind: grid, spacing: 15 m } }
+channel: { environment: ideal }
 sensor: { kind: vibration, every: 30 s }
 protocols: { own: send-all, other: send-all }
 `;

@@ -15,6 +15,7 @@ const scenario = ({ audience = "sink", protocols = "{ mqtt: {} }" } = {}) => `
 title: sentences
 duration: 5 min
 nodes: { count: 2, placement: { kind: line, spacing: 20 m } }
+channel: { environment: ideal }
 sensor: { kind: vibration, every: 60 s }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: ${audience}

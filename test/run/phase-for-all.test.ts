@@ -15,6 +15,7 @@ title: Phase locking for all
 duration: 20 min
 warmup: 5 min
 nodes: { count: 4, placement: { kind: grid, spacing: 15 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, phase: steered } }
 sensor: { kind: vibration, every: 30 s }
 protocols: { p: send-all }

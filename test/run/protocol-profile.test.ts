@@ -58,6 +58,7 @@ const episode = { every: "10 min", lasts: "2 min", magnitude: ["15 Hz", "30 Hz"]
 const SITE = {
   duration: "20 min",
   nodes: { count: 3, placement: { kind: "line", spacing: "10 m" } },
+  channel: { environment: "ideal" },
   radio: { kind: "ieee802154", listening: "lpl" },
   sensor: { kind: "episodes", every: "30 s", baseline: "50 Hz", noise: "2 Hz", episode },
 };

@@ -32,7 +32,7 @@ const episode = { every: "4 min", lasts: "2 min", magnitude: ["15 Hz", "30 Hz"] 
 const sensor = { kind: "episodes", every: "1 min", baseline: "50 Hz", noise: "2 Hz", episode };
 const line = (spacing: string) => ({ count: 2, placement: { kind: "line", spacing } });
 const lpl = { kind: "ieee802154", listening: { kind: "lpl", interval: "500 ms" } };
-const readings = { duration: "6 min", sensor, nodes: line("20 m"), radio: lpl };
+const readings = { duration: "6 min", sensor, nodes: line("20 m"), channel: { environment: "ideal" }, radio: lpl };
 
 /** Each has rivals where the comparison or a shared link depends on them. */
 const SITES = {

@@ -171,8 +171,12 @@ protocols: { mqtt: }
 
   it("covers every swept board", () => {
     const unmeasured = (set) =>
-      planStudyFromText(SCENARIO, { file: "a.yaml", seed: undefined, set, seeds: 1 }).header(["1"], "", undefined)
-        .validation!.unmeasured;
+      planStudyFromText(`${SCENARIO}channel: { environment: ideal }`, {
+        file: "a.yaml",
+        seed: undefined,
+        set,
+        seeds: 1,
+      }).header(["1"], "", undefined).validation!.unmeasured;
     expect(unmeasured([])).toEqual([]);
     expect(unmeasured(["nodes.board=esp8266,esp32"])).toEqual(["esp32"]);
   });

@@ -12,6 +12,7 @@ import { derivedScenarioOf, runDerived } from "../support/scenarios.ts";
 const SITE = `
 duration: 4 h
 nodes: { count: 4, placement: { kind: line, spacing: 30 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 sensor: { kind: episodes, every: 1 min, baseline: 4 °C, noise: 0.15 °C, episode: { every: 1 h, lasts: 15 min, magnitude: [3 °C, 6 °C] } }
 encoder: { kind: level-hdc, range: [-5 °C, 15 °C] }

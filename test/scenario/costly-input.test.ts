@@ -10,6 +10,7 @@ import { problemsIn } from "./support.ts";
 const SITE = `
 duration: 10 min
 nodes: { count: 4, placement: { kind: grid, spacing: 20 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration }
 protocols: [mqtt]

@@ -61,7 +61,7 @@ describe("an environment", () => {
   );
 
   it("is set in every example with a placement, except benchmarks and reproductions", () => {
-    const isIdealised = (text) => text.includes("placement:") && !text.includes("environment:");
+    const isIdealised = (text) => text.includes("placement:") && !/environment: (?!ideal)/.test(text);
     expect(
       globSync("scenarios/**/*.yaml", { cwd: root })
         .filter((file) => isIdealised(read(file)))

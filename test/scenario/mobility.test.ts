@@ -30,7 +30,10 @@ const WALK = { kind: "random-waypoint", speed: "1 m/s" };
 const FILE = { kind: "file", path: "t.csv" };
 const placement = { kind: "random", width: "20 m", height: "20 m" };
 const load = (nodes: object, more = {}) =>
-  loadScenario({ ...BASE, nodes: { count: 8, placement, ...nodes }, ...more }, { directory });
+  loadScenario(
+    { ...BASE, nodes: { count: 8, placement, ...nodes }, channel: { environment: "ideal" }, ...more },
+    { directory },
+  );
 
 function starts(nodes: object, more = {}) {
   const { scenario, text } = load(nodes, more);

@@ -10,6 +10,7 @@ import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 const SITE = {
   duration: "1 h",
   nodes: { count: 4, placement: { kind: "grid", spacing: "10 m" } },
+  channel: { environment: "ideal" },
   radio: { kind: "ieee802154", listening: { kind: "lpl", interval: "500 ms" } },
   routing: "known",
   battery: "cr2032",

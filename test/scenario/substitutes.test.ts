@@ -10,6 +10,7 @@ import { withAnswers } from "./support.ts";
 const SITE = parse(`title: A first file
 duration: 30 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 traffic: { kind: periodic, every: 5 min, size: 10 B }
 protocols: [send-all]

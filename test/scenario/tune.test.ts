@@ -11,6 +11,7 @@ import { answersIn } from "./support.ts";
 const SITE = `title: Hall
 duration: 10 min
 nodes: { count: 4, placement: { kind: random, width: 10 m, height: 10 m } }
+channel: { environment: ideal }
 sensor: { kind: vibration }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 audience: { tolerance: 3 Hz }
@@ -68,7 +69,7 @@ describe("tune", () => {
     ["{ routing: [known, rpl] }", "tune.routing"],
     ["{ radio.retries: [1, 2] }\nsweep: { radio.retries: [3, 4] }", "tune.radio.retries"],
   ])("locates the error in %s", (tune, path) => {
-    expect(problemsOf(withTune(tune))).toMatchObject([{ path, line: 9 }]);
+    expect(problemsOf(withTune(tune))).toMatchObject([{ path, line: 10 }]);
   });
 
   it("cannot be swept, and needs limits and a direction", () => {
@@ -144,7 +145,7 @@ describe("a list of protocols", () => {
     ["deadband", "protocols.deadband.delta"],
   ])("locates the error in a further entry %s", (entry, path) => {
     const problems = problemsOf(`${PLAIN}  - ${entry}\n`).filter((problem) => answersIn(problem).length === 0);
-    expect(problems).toMatchObject([{ path, line: 11, column: 5 }]);
+    expect(problems).toMatchObject([{ path, line: 12, column: 5 }]);
   });
 });
 

@@ -5,6 +5,7 @@ function settingsWith(word: string) {
   const text = `title: Off
 duration: 1 h
 nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: wifi, sleep: ${word} }
 sensor: { kind: vibration }
 protocols: { mqtt-sn: { batch: ${word} } }`;

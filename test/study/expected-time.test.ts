@@ -15,6 +15,7 @@ title: Four sensors
 duration: 6 h
 warmup: 2 h
 nodes: { count: 4, placement: { kind: grid, spacing: 22 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 battery: cr2032
 sensor: { kind: episodes, every: 1 min, episode: { every: 1 h, lasts: 2 min } }

@@ -11,7 +11,7 @@ const resultOf = (file: string, set: string[] = [], isChecked = false) =>
 
 it("the energy-aware objective delays the first death, beyond what the shorter skips of a read charge explain", () => {
   const control = "protocols.mrhof.rpl.objective={ from: scenarios/own/my-objective.ts, weight: 0 }";
-  const set = ["channel=null", "nodes.placement.spacing=30 m", control];
+  const set = ["channel={ environment: ideal }", "nodes.placement.spacing=30 m", control];
   const { mrhof, "energy-aware": aware } = resultOf(join(root, "scenarios/own/my-objective.yaml"), set);
   expect(aware.metrics.lifeDays!.firstDead / mrhof.metrics.lifeDays!.firstDead).toBeGreaterThan(1.02);
   expect(aware.metrics.serviceDays!.allLost).toBeGreaterThan(mrhof.metrics.serviceDays!.allLost!);
@@ -20,7 +20,7 @@ it("the energy-aware objective delays the first death, beyond what the shorter s
 
 describe("LEACH", () => {
   const file = join(root, "scenarios/own/leach.yaml");
-  const idealised = ["channel=null", "nodes.placement.gateways=[[6000 m, 0 m]]"];
+  const idealised = ["channel={ environment: ideal }", "nodes.placement.gateways=[[6000 m, 0 m]]"];
 
   it("outlives direct transmission to a distant gateway, and fusion costs accuracy instead of deliveries", () => {
     const { leach, direct } = resultOf(file, idealised, true);

@@ -57,7 +57,7 @@ import { findMobility } from "../site/movement.ts";
 import { findNearbySubscriptions, type NearbySubscriptions } from "../site/nearby-subscriptions.ts";
 import { checkGroups, groupAssumptions, type NamedGroups, namedGroups, rolesInGroups } from "../site/node-groups.ts";
 import { checkNamesFit, checkNodeNames } from "../site/node-names.ts";
-import { radioRemedies, terrainWarnings } from "../site/node-placement.ts";
+import { radioRemedies } from "../site/node-placement.ts";
 import { mainsAssumptions, mainsWarnings, surveyNotes, withRolesOverLinks } from "../site/node-roles.ts";
 import {
   buildNodeSources,
@@ -343,7 +343,6 @@ function collectDiagnostics(scenario: Scenario, parts: WorldParts): Diagnostic[]
     ...(site.diagnostics ?? []),
     ...trackWarnings(trackFiles, plan, settings.nodes, durationUs),
     ...plan.diagnostics,
-    ...terrainWarnings(settings),
     ...groupWarnings,
     ...mainsWarnings(nodes, medium),
     ...surveyNotes(spec, medium),

@@ -175,15 +175,3 @@ export function floorDiagnostics(
   const path = `channel.pathLoss.${key}`;
   return [diagnose("no-effect", `${path} has no effect, since ${reason}.`, { path })];
 }
-
-const { exponent: usualExponent } = pathLosses["log-distance"].parameters;
-
-/** Warns that terrain is not modelled, if real positions from a file are used with the default path loss. */
-export function terrainWarnings({ nodes, channel, topology }: Settings): readonly Diagnostic[] {
-  if (topology !== undefined || nodes.placement?.kind !== "file" || channel === undefined) return [];
-  const { exponent, shadowing } = channel.pathLoss;
-  if (exponent !== usualExponent.default || shadowing !== 0 || channel.links !== undefined) return [];
-  const text =
-    "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or the kind of site (channel.environment) or its path loss exponent (channel.pathLoss.exponent).";
-  return [diagnose("no-terrain", text, { path: "channel.environment" })];
-}

@@ -45,6 +45,7 @@ const { scenario, text } = loadScenario({
   duration: `${seconds} s`,
   warmup: "0 s",
   nodes: { count: nodes, gateways: Math.ceil(nodes / 50), placement: { kind: "grid", spacing: "40 m" } },
+  channel: { environment: "ideal" },
   sensor: firmware in SOURCES ? { kind: "none" } : { kind: "vibration", every: "1 s" },
   protocols: { bench: { firmware: file, ...(firmware === "example" && { env: { DELTA: 1000 } }) } },
 });

@@ -19,7 +19,7 @@ function load(pick: Pick, everyS: number, sizeB: number): Sections {
 
 function nodes(pick: Pick, spacingM: number, board?: string): Sections {
   const placement = { kind: pick("grid", "line"), spacing: `${spacingM} m` };
-  return { nodes: { count: pick(5, 7, 10), placement, ...(board && { board }) } };
+  return { nodes: { count: pick(5, 7, 10), placement, ...(board && { board }) }, channel: { environment: "ideal" } };
 }
 
 function ieee802154(pick: Pick, listening: unknown): Sections {
@@ -65,6 +65,7 @@ const FAMILIES: { readonly [name: string]: (pick: Pick) => Sections } = {
   }),
   LoRaWAN: (pick) => ({
     nodes: { count: pick(10, 20, 30), placement: { kind: "disc", radius: pick("1 km", "2 km", "4 km") } },
+    channel: { environment: "ideal" },
     radio: { kind: "lora", preset: pick("DR0", "DR1", "DR3") },
     ...load(pick, pick(45, 90, 180), pick(10, 25, 45)),
     protocols: { p: { kind: "lorawan", confirmed: pick(true, false) } },

@@ -125,7 +125,7 @@ describe("the nodes of a track", () => {
 
   it("are stated by validate", () => {
     temporary.write("carts.csv", carts);
-    const yaml = `title: Carts\nduration: 30 min\nnodes: { mobility: { kind: file, path: carts.csv } }\nradio: lora
+    const yaml = `title: Carts\nduration: 30 min\nnodes: { mobility: { kind: file, path: carts.csv } }\nchannel: { environment: ideal }\nradio: lora
 traffic: { kind: periodic, every: 1 min, size: 12 B }\nprotocols: { lorawan: }`;
     expect(validateScenario(temporary.write("carts.yaml", yaml), []).data).toMatchObject({
       tracks: [{ moving: ["a", "b"], columns: { time: "timestamp", node: "vehicle_id" } }],

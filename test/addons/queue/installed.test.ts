@@ -18,6 +18,7 @@ const installed = inside("global/node_modules/resonance-sim");
 
 const STUDY = `duration: 2 h
 nodes: { count: 3, board: ./board.ts, placement: { kind: grid, spacing: 20 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154 }
 sensor: { kind: csv, file: log.csv, timestamp: timestamp, value: value }
 protocols: { deadband: { delta: 1 } }

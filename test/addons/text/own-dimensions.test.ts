@@ -4,6 +4,7 @@ import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 const SITE = `title: Hall
 duration: 10 min
 nodes: { count: 4, placement: { kind: random, width: 10 m, height: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: always-on }
 sensor: { kind: vibration }
 encoder: use-lite

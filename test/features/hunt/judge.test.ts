@@ -145,6 +145,7 @@ describe("liveness", () => {
     const { failures, coverage } = judge("none", {
       duration: "1 h",
       nodes: { count: 2, board: "rak4631", placement: { kind: "grid", spacing: "200 m" } },
+      channel: { environment: "ideal" },
       topology: undefined,
       radio: { kind: "lora", preset: "DR5" },
       sensor: { kind: "vibration", every: "3 min" },

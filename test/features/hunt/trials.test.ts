@@ -157,6 +157,7 @@ describe("trials", async () => {
   const placed = (placement, count = 30) => ({
     topology: undefined,
     nodes: { count, placement },
+    channel: { environment: "ideal" },
     radio: { listening: "lpl" },
   });
   it.each([

@@ -9,6 +9,7 @@ import { readInputFile } from "../../../src/platform/node/scenario-file.ts";
 import { simulateJobStepwise } from "../../../src/platform/node/simulate-job.ts";
 
 const text = `nodes: { count: 30, placement: { kind: grid, spacing: 5 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: always-on }
 routing: known
 battery: cr2032

@@ -39,6 +39,7 @@ const [WAREHOUSE, WAREHOUSE_TEST] = ["yaml", "ts"].map(
 const SITE = `
 duration: 5 min
 nodes: { count: 3, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: csl }
 battery: cr2032
 sensor: { kind: vibration, every: 10 s }

@@ -25,6 +25,7 @@ title: One link
 duration: 30 min
 warmup: 5 min
 nodes: { count: 1, placement: { kind: points, nodes: [[10 m, 0 m]], gateways: [[0 m, 0 m]] } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, retries: 3, ccaThreshold: 8 dB, listening: { kind: sleepy-leaf, pollInterval: 5 min } }
 routing: known
 battery: cr2032
@@ -111,7 +112,7 @@ describe("without tune", () => {
 
   it("a mapping that drops written settings gets a warning, unlike the dotted form", async () => {
     const droppedBy = async (changes) => {
-      const { answer } = await study("mapping", ["channel.loss=1 %", `verdict.also={ wet: { ${changes} } }`]);
+      const { answer } = await study("mapping", ["channel={ loss: 1 % }", `verdict.also={ wet: { ${changes} } }`]);
       return answer.diagnostics.flatMap(({ values }) => values.dropped ?? []);
     };
     expect(await droppedBy("channel: { pathLoss: { exponent: 3.1 } }")).toEqual(["channel.loss"]);
@@ -126,7 +127,7 @@ describe("without tune", () => {
            repeat: { seeds: 2 }, verdict: { by: lifetime, require: [pdr >= 95 %] }, ${more} }`,
       );
     const nodes = (more = "") =>
-      `nodes: { count: 10, placement: { kind: line, spacing: 12 m, gateway: end }, ${more} }`;
+      `nodes: { count: 10, placement: { kind: line, spacing: 12 m, gateway: end }, ${more} }, channel: { environment: ideal }`;
 
     it("weaker links give no further node mains power, and the runs keep their warnings", async () => {
       const file = line(

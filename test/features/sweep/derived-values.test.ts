@@ -17,6 +17,7 @@ afterAll(() => temporary.remove());
 const SITE = `
 duration: 4 h
 nodes: { count: 3, placement: { kind: line, spacing: 30 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 sensor: { kind: vibration, every: 2 min, baseline: 50 Hz }
 audience: { alarm: { above: 60 Hz } }
@@ -84,6 +85,7 @@ it("a search answers the open questions, and its choice loads without them", asy
   const text = `
 duration: 40 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 sensor: { kind: vibration, every: 1 min }
 protocols: [resonance]
 verdict: { require: [overallNrmse <= 0.1, pdr >= 90 %] }

@@ -15,6 +15,7 @@ const site = {
   title: "A duty-cycle limit",
   duration: "30 min",
   nodes: { count: 1, placement: { kind: "grid", spacing: "100 m" } },
+  channel: { environment: "ideal" },
   radio: { kind: "lora", region: "eu868", overLimit: "drop" },
   repeat: { seeds: 2 },
 };

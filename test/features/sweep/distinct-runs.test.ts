@@ -101,7 +101,12 @@ describe("a stored plan", () => {
   });
 
   it("crosses the kinds of protocols, since together they decide the radio's defaults", async () => {
-    const lora = { ...LINE, topology: undefined, nodes: { count: 2, placement: { kind: "grid", spacing: "50 m" } } };
+    const lora = {
+      ...LINE,
+      topology: undefined,
+      nodes: { count: 2, placement: { kind: "grid", spacing: "50 m" } },
+      channel: { environment: "ideal" },
+    };
     const base = { ...lora, radio: { kind: "lora" }, protocols: { a: "mqtt", b: "mqtt" } };
     const [derived, loaded] = await derivedAndLoaded(
       textOf({ "protocols.a": ["mqtt", "send-all"], "protocols.b.kind": ["mqtt", "send-all"] }, base),

@@ -92,6 +92,7 @@ const ONE_CELL = ["sweep=null"];
 const PLACED = [
   "topology=null",
   "nodes.placement={kind: grid, spacing: 10 m}",
+  "channel.environment=ideal",
   "radio={ kind: ieee802154, listening: lpl }",
   "battery=cr2032",
 ];
@@ -142,6 +143,7 @@ it("gives each protocol the radio settings that it chose", async () => {
   const set = [
     "topology=null",
     "nodes.placement={kind: grid, spacing: 10 m}",
+    "channel.environment=ideal",
     "radio={kind: ieee802154, listening: {kind: lpl}}",
     `${path}=50 ms,100 ms`,
   ];

@@ -109,7 +109,7 @@ it.each(["2", "[hall, yard]"])("a sweep pairs runs with and without faults by se
 });
 
 it("a sweep injects faults with each protocol's best radio settings", async () => {
-  const radio = "radio: { kind: ieee802154, listening: lpl }";
+  const radio = "channel: { environment: ideal }\nradio: { kind: ieee802154, listening: lpl }";
   const file = writeScenario(
     "radios.yaml",
     SCENARIO.replace(/^topology.*$/m, radio).replace(

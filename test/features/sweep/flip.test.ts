@@ -76,6 +76,7 @@ describe("a sensitivity sweep (--flip)", () => {
 duration: 30 min
 routing: known
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 5 min }
 protocols: [mqtt-sn]

@@ -38,6 +38,7 @@ describe("the library's sweep()", () => {
   const site = {
     duration: "2 min",
     nodes: { count: 3, placement: { kind: "grid", spacing: "10 m" } },
+    channel: { environment: "ideal" },
     radio: { kind: "ieee802154", listening: "csl" },
     battery: "cr2032",
     sensor: { kind: "vibration", every: "10 s" },

@@ -85,7 +85,8 @@ describe("a sweep of named layouts", { timeout: 120_000 }, () => {
   });
 
   it("under together has one column of names, and warns of abstract links beside a radio", async () => {
-    const together = "sweep:\n  together: { nodes.placement: [line, null], topology: [null, ring] }\n";
+    const together =
+      "channel: { environment: ideal }\nsweep:\n  together: { nodes.placement: [line, null], topology: [null, ring] }\n";
     const { report, rowsOf, codes } = await swept(
       "mixed",
       SITE.replace(/^(channel|radio).*\n/gmu, "").replace("count: 6", "count: 6, mains: relays") + together,

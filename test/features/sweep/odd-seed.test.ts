@@ -19,6 +19,7 @@ const json = async (...words: string[]) => JSON.parse((await called(...words, "-
 const SITE = `duration: 10 min
 warmup: 5 min
 nodes: { count: 1, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 traffic: { kind: poisson, every: 3 min, size: 20 B }
 radio: { listening: lpl }
 protocols: { send-all: {} }

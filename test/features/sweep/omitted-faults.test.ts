@@ -17,6 +17,7 @@ const file = temporary.write(
   "site.yaml",
   `duration: 10 min
 nodes: { count: 1, placement: { kind: points, nodes: [[10 m, 0 m]], gateways: [[0 m, 0 m]] } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 5 min } }
 routing: known
 battery: cr2032

@@ -19,6 +19,7 @@ title: TSCH nodes that still scan
 duration: 10 min
 warmup: 0 s
 nodes: { count: 3, placement: { kind: grid, spacing: 15 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: tsch, start: cold } }
 battery: cr2032
 sensor: { kind: vibration, every: 30 s }
@@ -48,6 +49,7 @@ title: What filtering saves
 duration: 40 min
 warmup: 10 min
 nodes: { count: 3, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 1 s } }
 battery: cr2032
 sensor: { kind: episodes, every: 5 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 10 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
@@ -71,6 +73,7 @@ describe("circumstances.csv", () => {
 duration: 20 min
 warmup: 5 min
 nodes: { count: 2, placement: { kind: grid, spacing: 25 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }
 battery: cr2032
 sensor: { kind: episodes, every: 10 s, baseline: 4 °C, noise: 0.15 °C, episode: { every: 10 min, lasts: 3 min, magnitude: [3 °C, 8 °C] } }

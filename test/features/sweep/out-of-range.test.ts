@@ -120,6 +120,7 @@ it.each([
     title: "Out of range",
     duration: "10 min",
     warmup: "0 s",
+    channel: { environment: "ideal" },
     sensor: { kind: "vibration", every: "60 s" },
     encoder: { kind: "level-hdc", range: ["0 Hz", "200 Hz"] },
     protocols: Object.fromEntries(
@@ -135,10 +136,27 @@ it.each([
   expect(names.map((name) => single.protocols[name].metrics.deliveryRatio)).toEqual(names.map(() => 0));
 });
 
-it.each([
-  { spacing: "10 m", isOutOfRange: false },
-  { spacing: "9 km", isOutOfRange: true },
-])("the page's command runs at $spacing, and sets outOfRange only if needed", async ({ spacing, isOutOfRange }) => {
+it("obstacles that cut off a sleeping leaf give a run the sweep's result, and a warning", async () => {
+  const store = {
+    duration: "20 min",
+    nodes: { count: 12, placement: { kind: "grid", spacing: "25 m" } },
+    channel: { environment: "office" },
+    radio: { kind: "ieee802154", listening: "sleepy-leaf" },
+    sensor: { kind: "vibration", every: "60 s" },
+    protocols: ["send-all"],
+  };
+  const { study } = await sweep({ ...store, repeat: { seeds: 8 } });
+  const runs = study.seeds.map((seed) => runDerived(JSON.stringify({ ...store, seed })));
+  const swept = study.arms[0].worlds;
+  expect(runs.map(({ protocols }) => protocols["send-all"].metrics.deliveryRatio)).toEqual(
+    swept.map(({ deliveryRatio }) => deliveryRatio),
+  );
+  const isWarned = runs.map(({ diagnostics }) => diagnostics.some(({ code }) => code === "unreachable-nodes"));
+  expect(isWarned).toEqual(swept.map(({ deliveryRatio }) => deliveryRatio < 0.95));
+  expect(new Set(isWarned).size).toBe(2);
+});
+
+it.each(["10 m", "9 km"])("the page's command runs at %s", async (spacing) => {
   const folder = at(`page-${spacing}`);
   await sweepJson(file, "--set", `nodes.placement.spacing=${spacing}`, "--seeds=2", "--out", folder);
   const { options } = (await loadExampleRun(folder, concludeStudy(await loadStoredStudy(folder))))!;

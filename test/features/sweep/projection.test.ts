@@ -39,6 +39,7 @@ describe("a sweep of projected lifetimes", () => {
       duration: "3 h",
       warmup: "1 h",
       nodes: { count: 4, placement: { kind: "line", spacing: "47 m", gateway: "end" } },
+      channel: { environment: "ideal" },
       radio: { kind: "ieee802154", txPower: "0 dBm", listening: { kind: "lpl", interval: "4 s", guard: "2 ms" } },
       routing: "rpl",
       rpl: { minInterval: "60 s", doublings: 12, probeInterval: "off" },

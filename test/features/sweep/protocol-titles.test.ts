@@ -22,6 +22,7 @@ afterAll(() => temporary.remove());
 
 const SITE = `duration: 5 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 sensor: { kind: episodes, every: 1 min, episode: { every: 1 h, lasts: 10 min } }
 radio: { listening: lpl }
 protocols: { mqtt: {}, twin: { kind: mqtt }, deadband: { delta: 6 } }
@@ -70,7 +71,7 @@ describe("a protocol's title", () => {
     "tune: { protocols.mqtt.title: [A, B] }\nverdict: { require: [pdr >= 80 %] }",
   ])("cannot vary by %s", (section) => {
     expect(loadSweep(SITE + section, { file }).problems[0]).toMatchObject({
-      line: 6,
+      line: 7,
       path: expect.stringContaining("protocols.mqtt"),
     });
   });

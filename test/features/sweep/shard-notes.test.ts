@@ -11,6 +11,7 @@ afterAll(() => temporary.remove());
 
 const SITE = `duration: 20 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 battery: cr2032
 traffic: { kind: periodic, every: 2 min, size: 8 B }
 radio: { listening: lpl }

@@ -19,6 +19,7 @@ const file = temporary.write(
   "site.yaml",
   `duration: 1 h
 nodes: { count: 2, placement: { kind: line, spacing: 30 m } }
+channel: { environment: ideal }
 battery: cr2032
 traffic: { kind: periodic, every: 5 min, size: 8 B }
 protocols: [mqtt-sn]

@@ -19,6 +19,7 @@ const file = temporary.write(
   "site.yaml",
   `duration: 1 h
 nodes: { count: 3, placement: { kind: line, spacing: 50 m, gateway: end } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, txPower: 0 dBm }
 routing: known
 battery: cr2032
@@ -102,6 +103,7 @@ describe("a row of compare", () => {
     "compared.yaml",
     `duration: 3 h
 nodes: { count: 3, placement: { kind: line, spacing: 5 m } }
+channel: { environment: ideal }
 radio: ieee802154
 battery: cr2032
 sensor: { kind: episodes, every: 2 min, baseline: 4 °C, noise: 0.15 °C, episode: { every: 1 h, lasts: 10 min, magnitude: [3 °C, 8 °C] } }

@@ -20,6 +20,7 @@ const SITE = `title: Four sensors
 duration: 190 min
 warmup: 70 min
 nodes: { count: 4, placement: { kind: line, spacing: 50 m, gateway: end } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, txPower: 0 dBm }
 battery: cr2032
 sensor: { kind: episodes, every: 2 min, baseline: 50, noise: 2, episode: { every: 1 h, lasts: 10 min, magnitude: [15, 30] } }

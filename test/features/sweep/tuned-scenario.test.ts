@@ -17,6 +17,7 @@ const SITE = {
   duration: "40 min",
   warmup: "10 min",
   nodes: { count: 2, placement: { kind: "grid", spacing: "10 m" } },
+  channel: { environment: "ideal" },
   radio: {
     kind: "ieee802154",
     listening: "always-on",

@@ -22,6 +22,7 @@ const GREENHOUSE = `
 title: Greenhouse
 duration: 2 h
 nodes: { count: 4, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl } }
 battery: cr2032
 sensor: { kind: episodes, every: 1 min, baseline: 22 °C, noise: 0.2 °C, episode: { every: 30 min, lasts: 10 min, magnitude: [3 °C, 6 °C] } }

@@ -34,6 +34,7 @@ protocols: { p: { kind: send-all, route: flood, ttl: 1 } }`;
 const LISTENING = `duration: 1 min
 warmup: 15 s
 nodes: { count: 4, board: esp32, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: wifi, sleep: off }
 battery: li-ion-18650
 traffic: { kind: periodic, every: 5 s, size: 200 B }
@@ -42,6 +43,7 @@ protocols: { p: { kind: send-all, route: flood, ttl: 1 } }`;
 
 const EPISODES = `duration: 30 min
 nodes: { count: 4, placement: { kind: line, spacing: 20 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: episodes, every: 20 s, baseline: 50 Hz, noise: 1 Hz, episode: { every: 5 min, lasts: 1 min, magnitude: [15 Hz, 20 Hz] } }
 encoder: { kind: level-hdc, dimensions: 64, range: [20 Hz, 80 Hz] }
@@ -191,6 +193,7 @@ describe("finds a change for", () => {
   it("a relay's outage", () => {
     const [trials] = tried(`duration: 15 min
 nodes: { count: 10, placement: { kind: line, spacing: 25 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 traffic: { kind: periodic, every: 30 s, size: 24 B }
 faults: [{ who: [node-2, node-4], at: 3 min }]

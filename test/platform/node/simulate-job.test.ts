@@ -14,6 +14,7 @@ const file = temporary.write(
   `title: Three nodes
 duration: 5 min
 nodes: { placement: { kind: file, path: positions.csv } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 traffic: { kind: periodic, every: 10 s, size: 8 B }
 protocols: [send-all]

@@ -50,7 +50,10 @@ describe("a Zigbee map", () => {
 
 describe("a table that marks two gateways", () => {
   temporary.write("places.csv", "name,x,y,role\nwest,0,0,root\na,10,0,\nb,20,0,\neast,30,0,root\n");
-  const file = temporary.write("hall.yaml", `${COMMON}nodes: { placement: { kind: file, path: places.csv } }\n`);
+  const file = temporary.write(
+    "hall.yaml",
+    `${COMMON}nodes: { placement: { kind: file, path: places.csv } }\nchannel: { environment: ideal }\n`,
+  );
 
   it.each([
     [[], 2],

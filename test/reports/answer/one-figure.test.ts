@@ -11,6 +11,7 @@ afterAll(remove);
 
 const SITE = `duration: 20 min
 nodes: { count: 6, placement: { kind: line, spacing: 40 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 30 s }
 `;

@@ -11,6 +11,7 @@ sweepHere();
 
 const SCENARIO = `duration: 10 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 20 s }
 protocols: { deadband: { delta: 1 Hz } }

@@ -40,10 +40,11 @@ write(
 );
 
 const RADIO = "radio: { kind: ieee802154, listening: lpl }";
-const LINE = `nodes: { placement: { kind: line, spacing: 10 m } }\n${RADIO}`;
+const LINE = `nodes: { placement: { kind: line, spacing: 10 m } }\nchannel: { environment: ideal }\n${RADIO}`;
 const SCENARIOS = {
   // The range is too narrow, so that a warning quotes the highest reading. A copy's name is in an assumption.
   readings: `nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 ${RADIO}
 sensor: { kind: csv, file: pulse.csv, node: patient }
 audience: { alarm: { above: 100 } }
@@ -56,6 +57,7 @@ encoder: { kind: letter-grams, dimensions: 8 }
 protocols: { mqtt: {}, resonance: { threshold: 0.1 } }`,
   windows: `duration: 2 min
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 ${RADIO}
 sensor: { kind: windows, file: steps.csv, channels: [x], state: state, group: group, rate: 10 Hz, window: 1 s }
 encoder: { kind: trained, model: model.json, dimensions: 8, filters: [6], hidden: [12], steps: 100 }

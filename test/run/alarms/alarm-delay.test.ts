@@ -81,6 +81,7 @@ describe("test alarms", () => {
   const star = {
     ...QUIET,
     nodes: { count: 4, gateways: 2, placement: { kind: "grid", spacing: "10 m" } },
+    channel: { environment: "ideal" },
     radio: { kind: "ieee802154", listening: "sleepy-leaf" },
     routing: "rpl",
     protocols: { "mqtt-sn": { delta: 1, qos: 1 } },

@@ -53,6 +53,7 @@ describe("a reading that drifts across the limit", () => {
     const mesh = {
       ...{ sensor: site.sensor, audience, warmup: "0 s", radio: "lora" },
       nodes: { count: 1, placement: { kind: "line", spacing: "100 m" } },
+      channel: { environment: "ideal" },
       protocols: { meshtastic: { report: { kind: "clock", interval: "3 h" } } },
     };
     const delayS = (crossings: string) =>
@@ -107,6 +108,7 @@ describe("a change of exactly the deadband", () => {
       ...more,
       ...{ ...ONE_NODE, topology: undefined, sensor: log, radio: { kind: "ieee802154", listening: "sleepy-leaf" } },
       nodes: { ...ONE_NODE.nodes, placement: { kind: "line", spacing: "2 m" } },
+      channel: { environment: "ideal" },
       compare: { deadband, only: ["mqtt-sn", "resonance"] },
     });
 

@@ -8,6 +8,7 @@ import { runText, scenarioOf } from "../../support/scenarios.ts";
 const TEXT = `title: Half a joule
 duration: 20 min
 nodes: { count: 1, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: always-on }
 battery: { kind: linear, capacity: 0.5 J }
 sensor: { kind: vibration, every: 10 s }

@@ -13,6 +13,7 @@ const GB = 1e9;
 const text = `title: A year in which every sample is sent
 duration: 365 d
 nodes: { count: 50, gateways: 1, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } }
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 h, lasts: 2 min } }

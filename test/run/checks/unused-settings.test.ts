@@ -14,6 +14,7 @@ const TEXT = `
 title: three sensors
 duration: 1 min
 nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 sensor: { kind: vibration, every: 5 s }
 protocols: { p: { kind: send-all } }
 `;

@@ -7,6 +7,7 @@ const SCENARIO = `title: One node that reads its charge
 duration: 2 h
 lifetime: followed
 nodes: { count: 1, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 2 s } }
 battery: { kind: linear, capacity: 150 mAh }
 sensor: { kind: vibration, every: 30 min }

@@ -265,6 +265,7 @@ describe("the limits of skipping", () => {
       const text = `title: Weekly
 duration: 3 h
 nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 2 s } }
 battery: { kind: linear, capacity: 150 mAh }
 sensor: { kind: vibration, every: 1 h }

@@ -6,6 +6,7 @@ const simulate = (scenario: object) =>
     loadScenario({
       title: "A network",
       warmup: "0 s",
+      channel: { environment: "ideal" },
       traffic: { kind: "poisson", every: "30 s", size: "12 B" },
       ...scenario,
     }),

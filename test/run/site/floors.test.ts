@@ -19,6 +19,7 @@ title: A building
 duration: 5 min
 outOfRange: simulate
 nodes: { placement: { kind: file, path: places.csv } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: always-on }
 traffic: { kind: periodic, every: 30 s, size: 10 B }
 protocols: [send-all]

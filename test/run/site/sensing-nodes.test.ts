@@ -17,6 +17,7 @@ function nodesOf(count: string, seed = "1") {
 title: copies
 seed: "${seed}"
 nodes: { ${count}, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 sensor: { kind: csv, file: log.csv, timestamp: time, node: node }
 protocols: { mqtt: }`;

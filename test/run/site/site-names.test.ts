@@ -171,15 +171,6 @@ describe("nodes placed by a file", () => {
     expect(positions![0].x - positions![2].x).toBeCloseTo(1113, -1);
   });
 
-  it("get a warning that terrain is not modelled, unless the scenario sets the path loss", () => {
-    const placed = "nodes: { placement: { kind: file, path: x } }\nradio: lora";
-    const terrainWarning = ({ diagnostics }: ReturnType<typeof built>) => valuesOf(diagnostics, "no-terrain");
-    expect(terrainWarning(built(placed, places))).toBeDefined();
-    expect(terrainWarning(built(placed, places, ["channel.pathLoss.exponent=3.5"]))).toBeUndefined();
-    expect(terrainWarning(built("nodes: { placement: grid }\nradio: lora", ""))).toBeUndefined();
-    expect(terrainWarning(built(LORA, NEIGHBOURS))).toBeUndefined();
-  });
-
   it("must all have a position if nodes.count is set", () => {
     const counted = "nodes: { count: 2, placement: { kind: file, path: x } }\nradio: lora";
     expect(() => built(counted, places)).toThrow(/position.*"node-1"/);

@@ -16,6 +16,7 @@ function built(audience: string, { count = 2 } = {}) {
   const text = `
 title: limits
 nodes: { count: ${count}, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 sensor: { kind: csv, file: log.csv, timestamp: time, node: node }
 audience: ${audience}

@@ -12,6 +12,7 @@ import { derivedScenarioOf } from "../../support/scenarios.ts";
 const SITE = `
 duration: 4 h
 nodes: { count: 4, placement: { kind: line, spacing: 30 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 routing: known
 sensor: { kind: episodes, every: 2 min, baseline: 4 °C, noise: 0.1 °C, episode: { every: 1 h, lasts: 15 min, magnitude: [3 °C, 6 °C] } }
@@ -125,7 +126,7 @@ describe.runIf(hasKind("csv"))("a log", () => {
 
 describe("a stored scenario", () => {
   const OPEN =
-    "duration: 4 h\nnodes: { count: 4, placement: line }\nsensor: vibration\nencoder: { kind: level-hdc, range: [20, 80] }\nprotocols: [resonance]\n";
+    "duration: 4 h\nnodes: { count: 4, placement: line }\nchannel: { environment: ideal }\nsensor: vibration\nencoder: { kind: level-hdc, range: [20, 80] }\nprotocols: [resonance]\n";
 
   it("is asked nothing, and derives nothing", () => {
     expect(parseScenario(OPEN, { file: "a.yaml" }).ok).toBe(false);

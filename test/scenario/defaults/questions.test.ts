@@ -5,11 +5,14 @@ import { parseScenario } from "../../../src/scenario/load.ts";
 import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 import { protocolSettings } from "../../../src/scenario/tune/protocol-settings.ts";
 import { overridesWithoutTuning } from "../../../src/scenario/tune/tune-defaults.ts";
+import { computeCacheKeys } from "../../../src/study/store/cache-keys.ts";
+import { runDerived } from "../../support/scenarios.ts";
 import { answersIn, problemsIn, withAnswers } from "../support.ts";
 
 const SITE = parse(`
 duration: 2 h
 nodes: { count: 4, placement: { kind: line, spacing: 30 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 sensor: { kind: vibration, baseline: 50 Hz }
 protocols: [mqtt]
@@ -30,6 +33,14 @@ const load = (site: object, set: readonly string[] = []) => parseScenario(string
 const askedOf = (site: object, set?: readonly string[]) => problemsIn(load(site, set)).map(({ path }) => path);
 
 const CASES: readonly (readonly [path: string, lines: readonly string[], isSearched: boolean])[] = [
+  ...[
+    ["channel:"],
+    ["channel:", "radio: wifi"],
+    ["channel:", "radio: lora"],
+    ["channel:", "radio: ble", "protocols: [send-all]"],
+    ["channel:", "nodes: { placement: { kind: file, path: places.csv } }"],
+    ["channel:", "nodes: { mobility: { kind: file, path: tracks.csv } }", "routing: rpl"],
+  ].map((lines) => ["channel.environment", lines, false] as const),
   ["radio.listening", ["radio:"], true],
   ["radio.listening", ["radio: { txPower: 4 dBm }", "audience: all"], true],
   ["radio.listening.pollInterval", ["radio: { listening: sleepy-leaf }", "audience: all"], true],
@@ -127,6 +138,7 @@ describe("no question", () => {
 describe("several questions", () => {
   const OPEN = siteWith(
     "duration:",
+    "channel:",
     MOVING,
     "radio: { leaves: sleepy-leaf }",
     "audience: all",
@@ -138,6 +150,7 @@ describe("several questions", () => {
   it("come in one refusal, and their lines do not undo each other", () => {
     expect(askedOf(OPEN).toSorted()).toEqual([
       "battery.solar.clearness",
+      "channel.environment",
       "duration",
       "protocols.resonance.threshold",
       "protocols.resonance.ttl",

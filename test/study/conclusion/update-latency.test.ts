@@ -13,6 +13,7 @@ const SLOW_ENCODER = `title: An encoder that needs ten seconds, under a limit of
 duration: 6 d
 warmup: 1 h
 nodes: { count: 6, gateways: 1, accelerator: raspberry-pi-5, placement: { kind: grid, spacing: 10 m }, groups: [{ name: one, who: [node-1, node-2, node-3] }] }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 5 min } }
 battery: { kind: linear, capacity: 10000000 mAh }
 sensor: { kind: episodes, every: 1 min, baseline: 50 Hz, noise: 1 Hz, episode: { every: 2 d, lasts: 20 min, magnitude: [15 Hz, 30 Hz] } }

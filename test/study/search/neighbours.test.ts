@@ -17,6 +17,7 @@ const DELTA = "protocols.deadband.delta";
 const SITE = `title: Two optima
 duration: 10 min
 nodes: { count: 1, placement: { kind: grid, spacing: 2 m } }
+channel: { environment: ideal }
 radio: { kind: ble, txPower: 0 dBm, events: 1, interval: 100 ms }
 battery: cr2032
 sensor: { kind: episodes, every: 1 min, episode: { every: 1 h, lasts: 1 min } }

@@ -18,6 +18,7 @@ const SITE = `title: Rare alarms
 duration: 20 d
 warmup: 2 h
 nodes: { count: 1, placement: { kind: line, spacing: 5 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, txPower: 0 dBm, ccaThreshold: 8 dB, retries: 7, listening: { kind: sleepy-leaf, pollInterval: 30 min } }
 routing: known
 sensor: { kind: episodes, every: 1 min, baseline: 50, noise: 2, episode: { every: 4 d, lasts: 3 min, magnitude: [50, 60] } }

@@ -13,6 +13,7 @@ afterAll(() => temporary.remove());
 const SITE = `title: One sender
 duration: 5 min
 nodes: { count: 1, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, txPower: 0 dBm }
 battery: cr2032
 traffic: { kind: periodic, every: 1 min, size: 20 B }

@@ -8,6 +8,7 @@ duration: 20 min
 warmup: 0 s
 radio: { kind: ieee802154, listening: lpl }
 nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 5 min, lasts: 1 min } }
 encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
 protocols: { mqtt-sn: { delta: 6 Hz, qos: -1 }, resonance: { threshold: 6 Hz } }

@@ -45,6 +45,7 @@ const charts = Object.entries(RUNS).flatMap(([name, own]) => {
 
 const text = `duration: 10 min
 nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 10 s }
 protocols: { mqtt: , mqtt-deadband: { delta: 6 Hz } }

@@ -6,6 +6,7 @@ import { chromiumPath, launch, openPage, reachAllCharts } from "../../reports/pa
 
 const SCENARIO = `duration: 5 min
 nodes: { count: 24, placement: { kind: line, spacing: 20 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 1 min }
 protocols: { deadband: { delta: 1 Hz } }

@@ -9,6 +9,7 @@ sweepHere();
 
 const SCENARIO = `duration: 5 min
 nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration, every: 10 s }
 protocols: { deadband: { delta: 1 Hz } }

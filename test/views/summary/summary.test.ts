@@ -20,6 +20,7 @@ const SITE = {
   duration: "10 min",
   warmup: "1 min",
   nodes: { count: 2, placement: { kind: "line", spacing: "10 m" } },
+  channel: { environment: "ideal" },
   radio: { kind: "ieee802154", listening: { kind: "sleepy-leaf", pollInterval: "30 s" } },
   battery: "cr2032",
 };
@@ -169,6 +170,7 @@ describe("a sweep without a question", () => {
     const site = {
       ...TRAFFIC,
       nodes: { count: 4, placement: { kind: "line", spacing: "400 m" } },
+      channel: { environment: "ideal" },
       sweep: { "radio.txPower": ["0 dBm", "4 dBm"] },
     };
     expect(existsSync(join((await sweepInto(site)).out, EXAMPLE_FILE))).toBe(true);

@@ -14,6 +14,7 @@ sweepHere();
 const SITE = `duration: 15 min
 warmup: 5 min
 nodes: { count: 2, placement: { kind: grid, spacing: 5 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 battery: li-ion-18650
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }

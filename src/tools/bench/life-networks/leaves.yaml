@@ -7,6 +7,7 @@ nodes:
     kind: points
     gateways: [[0 m, 0 m]]
     nodes: [[60 m, 0 m], [118 m, 0 m], [116 m, 10 m], [116 m, -10 m], [120 m, 5 m], [120 m, -5 m], [115 m, 15 m]]
+channel: { environment: ideal }
 radio:
   {
     kind: ieee802154,

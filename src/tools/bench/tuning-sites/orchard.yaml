@@ -4,6 +4,7 @@ seed: orchard
 duration: 310 min
 warmup: 70 min
 nodes: { count: 8, placement: { kind: grid, spacing: 35 m, columns: 2 } }
+channel: { environment: ideal }
 radio: ieee802154
 battery: cr2032
 sensor:

@@ -5,6 +5,7 @@ description: >
 seed: drift
 duration: 2 d
 nodes: { count: 6, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 30 min } }
 battery: cr2032
 sensor:

@@ -4,6 +4,7 @@ description: >
   definitions/meaning.ts supplies each log, its earlier texts and the thresholds.
 seed: message-log
 nodes: { count: 1, bootSpread: 0 s, placement: { kind: grid, spacing: 5 m } }
+channel: { environment: ideal }
 sensor: { kind: text, file: messages.csv, event: topic }
 audience: { who: sink, grace: 1 min }
 reporting: { silence: off } # no heartbeat repeats a message

@@ -4,6 +4,7 @@ description: >
   deadband, and how many alarms does each withhold?
 seed: office-log
 nodes: { count: 1, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 30 min } }
 battery: cr2032
 sensor: { kind: csv, file: ambient_temperature_system_failure.csv }

@@ -5,6 +5,7 @@ seed: word-cost
 duration: 26 h
 warmup: 24 h
 nodes: { count: 2, board: nrf52840, placement: { kind: line, spacing: 5 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 battery: cr2032
 sensor: { kind: text, machine: { every: 1 h, fault: { every: 7 d, lasts: 4 h } } }

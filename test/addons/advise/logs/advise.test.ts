@@ -17,6 +17,7 @@ const LOG = Array.from({ length: 30 }, (_, i) => `2026-03-01 10:${String(i).padS
 const DRAFTED = {
   title: "thirty minutes",
   nodes: { count: 2, board: "nrf52840", gateways: 1, placement: { kind: "grid", spacing: "25 m" } },
+  channel: { environment: "ideal" },
   radio: { kind: "ieee802154", listening: { kind: "lpl", interval: "125 ms" } },
   battery: { kind: "linear", capacity: "300 mAh" },
   sensor: { kind: "csv", file: "../log.csv" },

@@ -15,6 +15,7 @@ const scenarioWith = (spacing: string) => ({
   duration: "1 min",
   sensor: { kind: "vibration", every: "1 min" },
   nodes: { count: 9, board: "nrf52840", gateways: 1, placement: { kind: "grid", spacing } },
+  channel: { environment: "ideal" },
   radio: { kind: "ieee802154", listening: { kind: "lpl", interval: "1 s" } },
   protocols: { mqtt: {} },
 });

@@ -25,7 +25,7 @@ const PLACEMENT = "nodes: { placement: { kind: file, path: mesh.txt } }";
 
 function open(file: string, network = TOPOLOGY, set: readonly string[] = []) {
   temporary.write("mesh.txt", file);
-  const text = `title: mesh\nduration: 1 h\n${network}\nradio: { kind: ieee802154, listening: always-on }
+  const text = `title: mesh\nduration: 1 h\n${network}\nchannel: { environment: ideal }\nradio: { kind: ieee802154, listening: always-on }
 sensor: { kind: vibration, every: 5 min }\nprotocols: { send-all: }`;
   return requireOpened(openScenarioText(text, { file: join(temporary.folder, "s.yaml"), seed: undefined, set }));
 }

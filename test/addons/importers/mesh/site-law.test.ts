@@ -18,7 +18,7 @@ const CODES = /^(unlinked-nodes|unplaced-nodes|nodes-unused|roles-.*|unused-colu
 
 function simulate(file: string, network = PLACED, ...set: string[]) {
   temporary.write("site.txt", file);
-  const yaml = `title: Site\nduration: 1 h\n${network}\nradio: { kind: ieee802154, listening: always-on }\noutOfRange: simulate
+  const yaml = `title: Site\nduration: 1 h\n${network}\nchannel: { environment: ideal }\nradio: { kind: ieee802154, listening: always-on }
 sensor: { kind: vibration, every: 5 min }\nprotocols: [send-all]`;
   const { scenario, text } = loadScenario(temporary.write("site.yaml", yaml), { set });
   const { world, positions, diagnostics } = build(scenario, text);

@@ -13,6 +13,7 @@ afterAll(() => temporary.remove());
 const SCENARIO = `title: t
 duration: 100 s
 nodes: { mobility: { kind: file, path: walk } }
+channel: { environment: ideal }
 radio: { listening: { kind: lpl, interval: 125 ms } }
 routing: rpl
 traffic: { kind: periodic, every: 10 s, size: 20 B }

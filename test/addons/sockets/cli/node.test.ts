@@ -39,6 +39,7 @@ const RADIO = `title: Radio
 seed: radio
 duration: 1 s
 nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { listening: lpl }
 sensor: { kind: vibration }
 protocols: { send-all: }

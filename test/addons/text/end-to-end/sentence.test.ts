@@ -74,6 +74,7 @@ it.each([
   const { hub, json, write } = await createSite(encoder);
   const scenario = `
 nodes: { count: 2, gateways: 1, placement: { kind: line, spacing: 5 km } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms } }
 sensor: { kind: text, file: log.csv }
 encoder: ${encoder}

@@ -1,6 +1,7 @@
 title: An old CoAP notification follows a new registration
 duration: 6 min
 nodes: { count: 1, placement: { kind: grid } }
+channel: { environment: ideal }
 sensor: { kind: episodes, every: 30 s, episode: { every: 10 min, lasts: 3 min } }
 protocols:
   coap-confirmable: { kind: coap, confirmable: true }

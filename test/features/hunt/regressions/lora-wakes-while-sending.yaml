@@ -1,6 +1,7 @@
 title: A Meshtastic sensor wakes while its radio sends
 duration: 8 min
 nodes: { count: 3, placement: { kind: grid } }
+channel: { environment: ideal }
 radio: { kind: lora }
 sensor: { kind: episodes, every: 1 min, episode: { every: 10 min, lasts: 3 min } }
 protocols:

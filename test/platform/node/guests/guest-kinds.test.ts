@@ -66,6 +66,7 @@ it.each([
     [
       "topology=null",
       "nodes.placement={ kind: grid, spacing: 9 m }",
+      "channel.environment=ideal",
       "radio={ kind: lora, listening: windows, region: us915, preset: DR0 }",
     ],
   ],

@@ -16,6 +16,7 @@ const SCENARIO = `title: Objectives
 seed: any
 duration: 4 min
 nodes: { count: 8, placement: { kind: grid, spacing: 50 m, columns: 4 } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: always-on }
 routing: rpl
 battery: { capacity: 1 mAh }

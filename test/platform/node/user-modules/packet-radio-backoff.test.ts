@@ -27,6 +27,7 @@ export default defineRadio({ summary: "A trial.", frequencyHz: 868e6, longestFra
 seed: any
 duration: 30 s
 nodes: { count: 1, mains: [node-1], bootSpread: 0 s, clockDrift: 0 ppm, placement: { kind: line, spacing: 3 m } }
+channel: { environment: ideal }
 radio: ./radio.ts
 sensor: { kind: vibration, every: 1 h }
 protocols: { mine: { from: ./sender.ts } }`,

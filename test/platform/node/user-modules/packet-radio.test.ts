@@ -43,6 +43,7 @@ seed: any
 duration: 20.005 s
 warmup: 0 s
 nodes: { count: 1, mains: relays, bootSpread: 0 s, clockDrift: 0 ppm, placement: { from: ./circle.ts, radius: 10 m } }
+channel: { environment: ideal }
 radio: ./radio.ts
 sensor: { kind: vibration, every: 1 h }
 protocols: { mine: { from: ./sender.ts, gapUs: 20000 } }`,

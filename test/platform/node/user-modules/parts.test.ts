@@ -65,7 +65,10 @@ describe("the example", () => {
 
   // Two scenarios cover all parts, because rendering a folder's page takes longer than its run.
   it.each([
-    ["radio: ./radio.ts", "placement: ./placement.ts, board: ./board.ts, accelerator: ./accelerator.ts"],
+    [
+      "radio: ./radio.ts, channel: { environment: ideal }",
+      "placement: ./placement.ts, board: ./board.ts, accelerator: ./accelerator.ts",
+    ],
     ["topology: ./topology.ts", "gateways: 1"],
   ])("replays and resumes from a folder that was moved, with %s", async (medium, nodes) => {
     const modules = FAMILIES.map((family) => [`${family}.ts`, read(`scenarios/own/my-${family}.ts`)]);

@@ -19,6 +19,7 @@ const SCENARIO = `title: Two
 seed: s
 duration: 1 min
 nodes: { count: 2, placement: { kind: grid, spacing: 20 m, columns: 2 } }
+channel: { environment: ideal }
 sensor: { kind: vibration, every: 10 s }
 protocols: { mine: { from: ./mine.ts } }
 `;

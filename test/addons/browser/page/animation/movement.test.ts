@@ -47,6 +47,7 @@ it.each([
   const scenario = `title: t
 duration: 1 min
 nodes: { count: 4, placement: { kind: random, width: 20 m, height: 20 m }, mobility: { kind: ${kind} } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 routing: rpl
 sensor: { kind: vibration }

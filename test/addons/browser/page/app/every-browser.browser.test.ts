@@ -16,6 +16,7 @@ const SITE = `seed: g
 duration: 20 min
 warmup: 2 min
 nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: episodes, every: 20 s, episode: { every: 20 min, lasts: 1 min, magnitude: [15, 30] } }
 audience: { alarm: { outside: [40, 60] } }

@@ -17,7 +17,7 @@ const SITE = `duration: 3 min
 battery: cr2032
 sensor: { kind: vibration, every: 20 s }
 `;
-const NEAR = "nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }";
+const NEAR = "nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }\nchannel: { environment: ideal }";
 
 /** A control's name, the position or label to choose, and the overrides that this means. */
 type Move = readonly [control: string, step: number | string, ...set: string[]];

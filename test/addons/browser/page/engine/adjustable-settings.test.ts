@@ -150,6 +150,7 @@ describe("settings that are overridden", () => {
   const panelWith = (...set: string[]) => {
     const scenario = `duration: 1 min
 nodes: { count: 2, placement: { kind: grid, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: vibration }
 protocols: { send-all: , deadband: { delta: 2 Hz } }`;

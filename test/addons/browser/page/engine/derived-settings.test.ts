@@ -18,6 +18,7 @@ import { handleSimulationRequest } from "../../../../../src/addons/browser/page/
 
 const SITE = `duration: 20 min
 nodes: { count: 4, placement: { kind: line, spacing: 30 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 500 ms } } # they relay
 sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, episode: { every: 10 min, lasts: 2 min } }
 `;

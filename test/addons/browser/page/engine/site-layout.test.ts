@@ -13,7 +13,7 @@ beforeAll(() => {
 });
 afterAll(() => temporary.remove());
 
-const PLACED = "nodes: { placement: { kind: file, path: places.csv } }";
+const PLACED = "nodes: { placement: { kind: file, path: places.csv } }\nchannel: { environment: ideal }";
 
 /** @param lines scenario lines for placement and topology */
 function siteWith(name: string, ...lines: readonly string[]) {

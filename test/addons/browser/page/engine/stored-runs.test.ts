@@ -16,6 +16,7 @@ sweepHere();
 const SEEDS = 3;
 const SITE = `duration: 10 min
 nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 battery: cr2032
 sensor: { kind: vibration, every: 20 s }

@@ -24,7 +24,9 @@ function expectWellFormed(problems: readonly ScenarioProblem[]): void {
   for (const problem of problems) {
     expect(problem.found).not.toBe("");
     expect(problem.expected).not.toBe("");
-    expect(formatProblem(problem).replaceAll(/\n {2}\w+: .* # .*/gu, "")).not.toMatch(/undefined|\[object|\n/);
+    expect(formatProblem(problem).replaceAll(/\n {2}\w+: .* # .*(\n {2}rpl: .*)?/gu, "")).not.toMatch(
+      /undefined|\[object|\n/,
+    );
     const place = problem.line === undefined ? Number.POSITIVE_INFINITY : problem.line * 1e7 + problem.column!;
     expect(place).toBeGreaterThanOrEqual(last);
     last = place;

@@ -26,14 +26,14 @@ export interface ProblemDetails {
   readonly hint?: string;
 }
 
-/** The lines that a question offers, each as the settings that it replaces; none for another problem. */
+/** The answers that a question offers, each as the settings that it replaces; none for another problem. Only an answer's first line has a comment. */
 export const answersIn = ({ hint = "" }): object[] =>
   hint
-    .split("\n")
+    .split(/\n(?=.* # )/)
     .slice(1)
-    .map((line) => parse(line));
+    .map((lines) => parse(lines));
 
-/** Settings with the first line of each of their questions pasted in. */
+/** Settings with the first answer to each of their questions pasted in. */
 export function withAnswers(settings: object): object {
   const problems = problemsIn(parseScenario({ data: settings }, { file: "test.yaml" }));
   return Object.assign({}, settings, ...problems.map((problem) => answersIn(problem)[0]));

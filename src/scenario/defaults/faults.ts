@@ -3,14 +3,17 @@
 import type { FreeSettings } from "../description.ts";
 import { isSettings, sectionOf } from "../shape.ts";
 import type { Site } from "./site.ts";
+import { hasTestAlarms } from "./test-alarms.ts";
+
+type Faults = readonly { readonly kind?: unknown; readonly who?: unknown }[] | undefined;
 
 /** Whether a fault can stop a gateway while another one remains. */
-export function stopsSpareGateway(site: Site): boolean {
-  return site.settings.nodes.gateways! > 1 && stoppedBy(site).some((who) => mayNameGateway(site, who));
+export function stopsSpareGateway(site: Site, faults: Faults = site.settings.faults): boolean {
+  return site.settings.nodes.gateways! > 1 && stoppedBy(faults).some((who) => mayNameGateway(site, who));
 }
 
 /** Whether a fault can stop a node through which others reach a gateway. */
-export function stopsRelay(site: Site): boolean {
+export function stopsRelay(site: Site, faults: Faults = site.settings.faults): boolean {
   const { nodes, topology } = site.settings;
   if (topology?.kind === "complete" || nodes.count === 1) return false;
   const listed = [nodes.mains, nodes.relays].filter((names) => Array.isArray(names));
@@ -18,14 +21,22 @@ export function stopsRelay(site: Site): boolean {
   const groups = (nodes.groups ?? []).map(({ name }) => name);
   const mayRelay = (name: unknown): boolean =>
     !isGatewayName(site, name) && (!hasOnlyListed || groups.includes(name as string) || listed.flat().includes(name));
-  return stoppedBy(site).some((who) => {
+  return stoppedBy(faults).some((who) => {
     if (who === "gateways" || who === "leaves") return false;
     return isSettings(who) || ["all", "relays", "main-relay"].includes(who as string) || [who].flat().some(mayRelay);
   });
 }
 
-function stoppedBy({ settings }: Site): readonly unknown[] {
-  return (settings.faults ?? []).flatMap(({ kind, who }) => (kind === "down" ? [who] : []));
+/** The faults that `verdict.also` adds in a sweep. Of the usual conditions, only those that stop a node are listed. */
+export function conditionFaults(site: Site): Faults {
+  const { also = {} } = site.settings.verdict ?? {};
+  if (also !== "usual")
+    return Object.values(also).flatMap(({ faults }) => (Array.isArray(faults) ? faults.filter(isSettings) : []));
+  return [{ who: "main-relay" }, ...(hasTestAlarms(site) ? [{ who: "gateways" }] : [])];
+}
+
+function stoppedBy(faults: Faults = []): readonly unknown[] {
+  return faults.flatMap(({ kind = "down", who = "all" }) => (kind === "down" ? [who] : []));
 }
 
 /** A region can hold a gateway too. */

@@ -8,7 +8,6 @@ import { html } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
 import { loadStoredStudy } from "../../../src/features/stored-sweep/index.ts";
 import { sweepInFolder } from "../../../src/features/sweep/index.ts";
-import { STATIC_ROUTES } from "../../../src/features/variations/untested.ts";
 import { parseTimeUs } from "../../../src/scenario/quantity.ts";
 import { concludeStudy, concludeWithoutUnmet, toConclusion } from "../../../src/study/conclusion/index.ts";
 import { conditionWarnings, missesOnlyTarget } from "../../../src/views/conclusion/condition-text.ts";
@@ -149,12 +148,13 @@ describe("without tune", () => {
         (await study("routes", [also, ...set], line(`${nodes()}, radio: { listening: lpl }`))).conditions[0].outcomes;
       await expect(outcomesWith()).rejects.toThrow("routing");
       expect(await outcomesWith("routing=known")).toMatchObject([{ status: "missed" }]);
+      await expect(outcomesWith("verdict.also=usual")).rejects.toThrow("routing");
       const { conditions } = await study(
         "usual-routes",
-        ["verdict.also=usual"],
+        ["verdict.also=usual", "routing=known"],
         line(`${nodes()}, radio: { listening: lpl }`),
       );
-      expect(conditions.map(({ leftOut }) => leftOut)).toContain(STATIC_ROUTES.leftOut);
+      expect(conditions.find(({ name }) => name === "a failed relay").outcomes).toMatchObject([{ status: "missed" }]);
     });
   });
 

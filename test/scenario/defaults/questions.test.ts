@@ -1,6 +1,7 @@
 // The questions that a scenario must answer. SITE has none open, and each case changes some of its sections.
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
+import { rplSetting } from "../../../src/scenario/describe-rpl.ts";
 import { parseScenario } from "../../../src/scenario/load.ts";
 import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
 import { protocolSettings } from "../../../src/scenario/tune/protocol-settings.ts";
@@ -21,6 +22,7 @@ verdict: { require: [pdr >= 95 %] }
 const MOVING =
   "nodes: { count: 4, placement: { kind: random, width: 50 m, height: 50 m }, mobility: { kind: gauss-markov, speed: 1 m/s } }";
 const TWO_GATEWAYS = "nodes: { count: 4, gateways: 2, placement: { kind: line, spacing: 30 m } }";
+const also = (conditions: string, limit = "pdr >= 95 %") => `verdict: { require: [${limit}], also: ${conditions} }`;
 const SOLAR = "{ solar: { panel: 0.1 W, latitude: 52 } }";
 const TEXTS = "sensor: { kind: text, machine: { every: 1 min, fault: { every: 1 h, lasts: 5 min } } }";
 
@@ -71,7 +73,12 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
   ],
   ["routing", ["faults: [{ who: node-2, at: 1 h }]"], true],
   ["routing", [TWO_GATEWAYS, "faults: [{ who: gateways, pick: 1, at: 1 h }]"], true],
+  ["routing", ["faults: [{ who: node-2, at: 1 h }]", "rpl: { objective: of0 }"], true],
   ["routing", [MOVING], true],
+  ["routing", [also("usual")], true],
+  ["routing", [TWO_GATEWAYS, "radio: { listening: sleepy-leaf }", also("usual", "alarm delay <= 1 min")], true],
+  ["routing", [also("{ cut: { faults: [{ who: node-2, at: 1 h }] } }")], true],
+  ["routing", [also("{ blackout: { faults: [{ at: 1 h }] } }")], true],
   ["protocols.send-all.ttl", [MOVING, "protocols: { send-all: { route: flood } }"], true],
   ["sensor.noise", ["sensor: { kind: vibration, baseline: 4 °C }"], false],
   [
@@ -92,7 +99,7 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
 describe.each(CASES)("the question of %s, for %j", (path, lines, isSearched) => {
   const site = siteWith(...lines);
 
-  it("is the only problem, and each of its lines loads", () => {
+  it("is the only problem, and each of its answers loads", () => {
     expect(askedOf(site)).toEqual([path]);
     const answers = answersIn(load(site).problems[0]);
     expect(answers).not.toEqual([]);
@@ -113,6 +120,14 @@ describe("no question", () => {
     ["SITE itself", []],
     ["a radio without listening modes", ["radio: wifi"]],
     ["links without a radio", ["radio:", "nodes: { count: 4 }", "topology: line"]],
+    [
+      "links without a channel",
+      ["channel:", "radio: ieee802154", "nodes: { count: 4, mains: relays }", "topology: line"],
+    ],
+    ["a channel without an environment", ["channel: { loss: 5 % }"]],
+    ["the usual conditions where no node relays", ["radio: { listening: sleepy-leaf }", also("usual")]],
+    ["the usual conditions under a flood", [also("usual"), "protocols: { send-all: { route: flood } }"]],
+    ["a condition that stops nobody", [also("{ wet: { channel.loss: 5 %, faults: [{ kind: jammed, at: 1 h }] } }")]],
     ["relays on mains power", ["radio:", "nodes: { count: 4, mains: relays, placement: line }"]],
     ["protocols that each have their own mode", ["radio:", "protocols: { mqtt: { radio: { listening: tsch } } }"]],
     ["leaves that only send", ["radio: { listening: sleepy-leaf }"]],
@@ -132,6 +147,55 @@ describe("no question", () => {
     ["a recording without a duration", ["duration:", "sensor: published-vibration"]],
   ])("concerns %s", (_, lines) => {
     expect(askedOf(siteWith(...lines))).toEqual([]);
+  });
+});
+
+describe("the ideal channel", () => {
+  const cacheKeys = ({ scenario }) => computeCacheKeys(scenario, []);
+
+  it.each(["{ listening: lpl }", "wifi", "lora"])(
+    "is that of a stored scenario without one, with the radio %s",
+    (radio) => {
+      const stated = siteWith(`radio: ${radio}`, "duration: 10 min", "resolved: true");
+      const { channel, ...stored } = stated;
+      expect(cacheKeys(load(stated))).toEqual(cacheKeys(load(stored)));
+      const digestOf = (site: object) => runDerived(stringify(site)).protocols.mqtt.digest;
+      expect(digestOf(stated)).toBe(digestOf(stored));
+      expect(cacheKeys(load({ ...stated, channel: { environment: "office" } }))).not.toEqual(cacheKeys(load(stored)));
+    },
+  );
+
+  it("keeps the settings beside it", () => {
+    const beside = (lines: string) => load(siteWith(lines)).scenario.settings.channel;
+    expect(beside("channel: { environment: ideal, loss: 5 % }")).toEqual(beside("channel: { loss: 5 % }"));
+  });
+
+  it("is one of the values of a sweep, which answers the question", () => {
+    const site = siteWith("channel:", "sweep: { channel.environment: [ideal, office] }");
+    expect(problemsIn(loadSweep(stringify(site), { file: "site.yaml" }))).toEqual([]);
+  });
+});
+
+describe("the answers for routing", () => {
+  const timersOf = (...lines: readonly string[]) =>
+    answersIn(load(siteWith(...lines)).problems[0]).map(({ routing, rpl }) => [routing, rpl]);
+  const { presets } = rplSetting.tuning;
+
+  it("begin with the second step of RPL's ladder, and then Contiki-NG's timers", () => {
+    expect(timersOf("faults: [{ who: node-2, at: 1 h }]")).toEqual([
+      ["rpl", presets[1]],
+      ["rpl", undefined],
+      ["known", undefined],
+    ]);
+  });
+
+  it("keep the written timers", () => {
+    const [[, timers]] = timersOf("faults: [{ who: node-2, at: 1 h }]", "rpl: { doublings: 3 }");
+    expect(timers).toEqual({ ...presets[1], doublings: 3 });
+  });
+
+  it("have only Contiki-NG's timers for moving relays", () => {
+    expect(timersOf(MOVING)).toEqual([["rpl", undefined]]);
   });
 });
 

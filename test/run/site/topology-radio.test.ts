@@ -100,8 +100,10 @@ describe("a generated topology with a radio", () => {
     expect(built(["radio.leaves=sleepy-leaf"]).diagnostics).toMatchObject([{ code: "relays-surveyed", level: "note" }]);
   });
 
-  it("is rejected if it is not connected", () => {
-    expect(() => built(["topology={ kind: random-geometric, radius: 0.05 }"])).toThrow(/topology/u);
+  it("is rejected under outOfRange: refuse if it is not connected", () => {
+    expect(() => built(["topology={ kind: random-geometric, radius: 0.05 }", "outOfRange=refuse"])).toThrow(
+      /topology/u,
+    );
   });
 
   it("stores one link for each edge of a large graph", () => {

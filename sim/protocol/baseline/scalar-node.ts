@@ -27,6 +27,8 @@ import { AGE_BYTES, encodeScalar, type ScalarMessage, TRAFFIC_PAYLOAD, type Valu
 export interface ScalarNetwork extends FloodSettings {
   /** Idle time after which the last state is resent, µs; `undefined` for never. */
   readonly heartbeatUs: number | undefined;
+  /** Delay after which an alarm's start or end is resent, µs; omitted for never. */
+  readonly repeatAlarmsUs?: number | undefined;
   readonly route: "flood" | "tree";
   readonly identities: MessageIdTable;
   /** Creates a node's report rule, optionally from its snapshot. */
@@ -131,9 +133,11 @@ export class ScalarNode extends BaseNode {
 
   #reportChange({ value, ordinal, timeUs }: Change, isUrgent: boolean): void {
     const report = this.#rule.report(value);
+    const repeatUs = this.#rateLimiter.isAlarmEdge(timeUs) ? this.#network.repeatAlarmsUs : undefined;
     this.#rateLimiter.markReported();
     if (this.#network.batchUs === undefined) this.#transmit(report, ordinal, timeUs);
     else this.#addToBatch(report.value, ordinal, timeUs, isUrgent);
+    if (repeatUs !== undefined) this.#host.setTimer(TIMER.heartbeat, repeatUs, "repeat of an alarm");
   }
 
   /** Floods a generated message once, or routes a datagram to each destination. */

@@ -80,6 +80,8 @@ export interface ProtocolSite extends RouteSite {
   readonly hasOnlyDestinations: boolean;
   /** Whether some destinations are not gateways. */
   readonly hasDownlinks: boolean;
+  /** Whether the scenario names an alarm, whose limits the nodes then know. */
+  readonly hasAlarms: boolean;
   /** Whether a sample has several quantities. */
   readonly hasQuantities: boolean;
   /** Whether the protocol's encoder was trained on windows of a signal. */

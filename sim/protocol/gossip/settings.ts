@@ -171,6 +171,17 @@ export const floodParameters = describe({
     default: "20 ms",
     source: "own choice: a few airtimes of the longest IEEE 802.15.4 frame (4.3 ms)",
   }),
+  repeatAlarms: {
+    type: "one-of",
+    tuning: { values: ["off", "10 s"], start: "10 s", site: { floods: true, limitsAlarms: true } },
+    doc: "Whether a node that floods sends the start and the end of an alarm once more after this long, since nothing acknowledges a flood. A newer message takes the repeat's place.",
+    options: [
+      choice(["off"], { doc: "No repeat." }),
+      quantity("time", { doc: "The delay of the repeat.", exclusiveMinimum: 0 }),
+    ],
+    default: "off",
+    source: "SEP Level 1 repeats nothing. The ladder's 10 s is our choice: the first flood has ended by then",
+  },
   seenCache: integer({
     doc: "Size of the duplicate-detection cache (LRU), in messages.",
     minimum: 1,
@@ -191,7 +202,7 @@ export const floodParameters = describe({
 type Settings = Values<typeof floodParameters>;
 
 /** Settings that configure a relay. */
-export type FloodSettings = Omit<Settings, "heartbeat" | "ttl"> & { readonly ttl: number };
+export type FloodSettings = Omit<Settings, "heartbeat" | "repeatAlarms" | "ttl"> & { readonly ttl: number };
 
 /** A flood's hop limit. A tree, and a node on real sockets, have no site to derive it from, and keep the published one. */
 export function hopLimitOf({ ttl, route }: HopSettings, context: ProtocolContext): number {
@@ -206,6 +217,15 @@ type HopSettings = Pick<Settings, "ttl"> & { readonly route: RouteSetting };
 export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context: ProtocolContext): number | undefined {
   if (heartbeat === undefined) return defaultHeartbeatUs(context);
   return heartbeat === "off" ? undefined : heartbeat;
+}
+
+/** Delay after which an alarm's start or end is sent again, µs; `undefined` for never. The repeat is an early heartbeat. */
+export function repeatAlarmsUs(
+  settings: Pick<Settings, "heartbeat" | "repeatAlarms"> & { readonly route: RouteSetting },
+  context: ProtocolContext,
+): number | undefined {
+  if (settings.repeatAlarms === "off" || resolveRoute(settings.route, context) === "tree") return undefined;
+  return Math.min(settings.repeatAlarms, heartbeatUs(settings, context) ?? Infinity);
 }
 
 /** The heartbeat guarantee, if heartbeats are on. */
@@ -286,6 +306,12 @@ export function inactiveFloodSettings(
       ["ttl", "forward", "jitter"],
       `a tree route forwards at once, over up to ${TREE_HOPS_MAX} hops; to flood messages, write route: flood`,
     ],
+    [
+      relayedRoute(settings, site) !== "flood",
+      ["repeatAlarms"],
+      "on a route, the radio repeats what is not acknowledged; to flood messages, write route: flood",
+    ],
+    [!site.hasAlarms, ["repeatAlarms"], "the nodes know of no alarm; name one in audience.alarm"],
     [settings.forward.kind === "counter", ["jitter"], "forward.backoff replaces it"],
   ];
 }

@@ -161,14 +161,15 @@ export class ReportRateLimiter {
   #classify(value: number, takenAtUs: number, lastMs: number): Urgency {
     if (this.#limits !== undefined) {
       this.#latestAlarmUntilUs = this.#alarmedUntilUs(value, takenAtUs);
-      if (
-        this.#reportedAlarmUntilUs === undefined ||
-        this.#reportedAlarmUntilUs > takenAtUs !== this.#latestAlarmUntilUs > takenAtUs
-      )
-        return "now";
+      if (this.#reportedAlarmUntilUs === undefined || this.isAlarmEdge(takenAtUs)) return "now";
     }
     // Timestamps run ahead of the clock if several readings fall in one millisecond.
     return this.#minIntervalUs > 0 && takenAtUs - lastMs * US_PER_MS < this.#minIntervalUs ? "later" : "soon";
+  }
+
+  /** Whether the last offered change starts or ends an alarm. Ask before {@link markReported}. */
+  isAlarmEdge(takenAtUs: number): boolean {
+    return (this.#reportedAlarmUntilUs ?? 0) > takenAtUs !== this.#latestAlarmUntilUs > takenAtUs;
   }
 
   /** Marks the last offered change as reported. */

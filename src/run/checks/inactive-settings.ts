@@ -15,7 +15,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { hasReceivers } from "../../scenario/trained-encoders.ts";
 import { clockRules } from "../site/accelerator-choices.ts";
 import { findMobility } from "../site/movement.ts";
-import { hasLevelAlarm } from "../truth/evaluation-rules.ts";
+import { hasLevelAlarm, namesAlarm } from "../truth/evaluation-rules.ts";
 
 /** A setting that cannot affect the run. */
 export interface InactiveSetting {
@@ -74,6 +74,7 @@ function describeSite(entry: ProtocolEntry, settings: Settings): ProtocolSite {
     hasOnlyTraffic,
     hasOnlyDestinations,
     hasDownlinks,
+    hasAlarms: namesAlarm(settings.audience),
     hasQuantities: String(sensor.kind) === "quantities",
     hasWindows: hasReceivers(encoder),
     hasEncoderList: encoder?.kind === "list",

@@ -95,6 +95,7 @@ export function gossipProtocol(seed: string): Protocol {
       ttl: 12,
       forward: { kind: "flood" },
       jitter: 0,
+      repeatAlarms: "off",
       seenCache: 4096,
       heartbeat: "off",
     },

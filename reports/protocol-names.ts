@@ -87,6 +87,13 @@ const KINDS: { readonly [kind: string]: KindInfo } = {
     meaning: "A node describes its state as a vector, and sends it only when its meaning has changed.",
     colour: 1,
   },
+  "resonance-full": {
+    name: "Resonance",
+    variant: "full",
+    meaning:
+      "Resonance with all the parts that the site can use: its filter, gossip, V-Frames, alignment and phase locking.",
+    colour: 1,
+  },
   "resonance-aligned": {
     name: "Resonance aligned",
     meaning: "Resonance with a separate encoder per sensor, which the gateway first aligns with its own.",

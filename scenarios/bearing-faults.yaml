@@ -25,7 +25,7 @@ protocols:
   send-all:
   channels: { kind: deadband, of: channels, delta: 3 }
   features: { kind: deadband, of: features, delta: 0.5 }
-  mqtt-sn: { of: features, delta: 0.5 }
+  mqtt-sn: { qos: 0, of: features, delta: 0.5 }
   label-on-change: { margin: 0.8 }
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 }
   resonance: { threshold: 0.15, vector: i8 }

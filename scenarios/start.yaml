@@ -25,6 +25,7 @@ compare: { deadband: 7 Hz } # five rows with equal filters
 #     --set "verdict={ by: lifetime, require: [overallNrmse <= 0.05, pdr >= 95 %, p90 latency <= 3 s] }"
 protocols:
   mqtt:
+    topic: "{node}"
     keepAlive: 1 h
     responseTimeout: 5 min
     reconnectMax: 20 min
@@ -37,6 +38,7 @@ protocols:
         keepAlive: 2 min
         schedule: { beaconSlotframe: 6397, unicastSlotframe: 181, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 17 }
   mqtt-deadband:
+    topic: "{node}"
     keepAlive: 1 h
     responseTimeout: 5 min
     reconnectMax: 20 min
@@ -49,6 +51,7 @@ protocols:
         keepAlive: 2 min
         schedule: { beaconSlotframe: 6397, unicastSlotframe: 181, broadcastSlotframe: 2459, rootRule: true, rootSlotframe: 97 }
   mqtt-sn:
+    topic: "{node}"
     radio: &shared # the search chose the same radio for two rows
       retries: 15
       listening:

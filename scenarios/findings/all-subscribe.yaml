@@ -29,13 +29,14 @@ protocols:
     routing: rpl
     rpl: { minInterval: 60 s, doublings: 12, redundancy: 1, probeInterval: off }
   mqtt-sn:
+    qos: 0
     retryAfter: 2 min # as measured with version 0.7.0, whose subscribers could stay deaf after a repeated CONNECT
     delta: 10 Hz
     payload: binary
     radio: { retries: 15, listening: { guard: 2 ms } }
     routing: rpl
     rpl: { minInterval: 60 s, doublings: 12, redundancy: 1, probeInterval: off }
-  mqtt-sn-free: { kind: mqtt-sn, delta: 10 Hz, payload: binary, radio: { retries: 15, listening: { guard: 2 ms } } }
+  mqtt-sn-free: { kind: mqtt-sn, qos: 0, delta: 10 Hz, payload: binary, radio: { retries: 15, listening: { guard: 2 ms } } }
   resonance:
     threshold: 0.17
     vector: binary

@@ -33,6 +33,7 @@ protocols:
     routing: rpl
     rpl: { minInterval: 16 s, doublings: 12, redundancy: 1, probeInterval: off }
   mqtt-sn:
+    qos: 0
     retryAfter: 3 s
     retries: 2
     delta: 10 Hz

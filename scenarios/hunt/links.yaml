@@ -24,6 +24,7 @@ protocols:
   latent-stream: { dimensions: 64, tokens: 2 }
   latent-tcp: { kind: latent-stream, dimensions: 64, tokens: 2, transport: tcp, seal: true }
   latent-quic: { kind: latent-stream, dimensions: 64, tokens: 2, transport: quic, parity: { data: 4, parity: 1 } }
+  resonance-full: { threshold: 0.1, alignment: { anchors: 32 } }
   aligned-by-neighbour: { kind: resonance-aligned, threshold: 0.1, alignment: { anchors: 32, with: neighbour } }
   mqtt-brief: { kind: mqtt, qos: 1, connection: brief, batch: 1 min, retain: true, payload: compact }
   mqtt-sn-qos0: { kind: mqtt-sn, qos: 0, delta: 6 }

@@ -10,7 +10,7 @@ audience: all
 reporting: { silence: 1 min }
 protocols:
   mqtt: { payload: json }
-  mqtt-sn: { payload: json }
+  mqtt-sn: { qos: 0, payload: json }
   mqtt-sn-impatient: { kind: mqtt-sn, qos: 1, retryAfter: 2 s }
   mqtt-sn-sleeping: { kind: mqtt-sn, qos: 1, sleep: 1 min, payload: json }
 sweep:

@@ -14,5 +14,5 @@ audience: { who: sink, tolerance: 1 °C }
 protocols:
   delta-coding: { kind: resonance, threshold: 0.04, framing: v-frame, rules: ./delta-coding.ts, vector: trit5 }
   stock: { kind: resonance, threshold: 0.04, framing: v-frame, vector: trit5 }
-  mqtt-sn: { delta: 0.56 °C } # 0.04 of the encoder's range
+  mqtt-sn: { qos: 0, delta: 0.56 °C } # 0.04 of the encoder's range
 repeat: { seeds: 6 }

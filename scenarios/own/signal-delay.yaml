@@ -15,5 +15,5 @@ protocols:
   signal-delay: { kind: resonance, threshold: 0.07, route: flood, ttl: 5, phase: {}, rules: ./signal-delay.ts }
   stock: { kind: resonance, threshold: 0.07, route: flood, ttl: 5, phase: {} }
   counter: { kind: resonance, threshold: 0.07, route: flood, ttl: 5, phase: {}, forward: { kind: counter, threshold: 2, backoff: 1 s } }
-  mqtt-sn: { delta: 5.6 Hz } # the change that a threshold of 0.07 stands for with these 17 levels
+  mqtt-sn: { qos: 0, delta: 5.6 Hz } # the change that a threshold of 0.07 stands for with these 17 levels
 repeat: { seeds: 6 }

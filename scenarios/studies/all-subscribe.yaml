@@ -15,9 +15,10 @@ audience: { who: all, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 protocols:
   mqtt-deadband: { delta: 9 Hz, payload: compact, retain: true } # a late subscriber gets the last values
-  mqtt-sn: { delta: 9 Hz }
+  mqtt-sn: { qos: 0, delta: 9 Hz }
   mqtt-sn-tsch:
     kind: mqtt-sn
+    qos: 0
     delta: 9 Hz
     radio:
       retries: 15

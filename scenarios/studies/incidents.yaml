@@ -19,7 +19,7 @@ protocols:
   mqtt: { payload: compact }
   mqtt-repeats: { kind: mqtt-deadband, delta: 0, within: 1 h, payload: compact }
   mqtt-masked: { kind: mqtt-deadband, delta: 0, within: 1 h, numbers: false, payload: compact }
-  mqtt-sn: { delta: 0, within: 1 h, payload: compact }
+  mqtt-sn: { qos: 0, delta: 0, within: 1 h, payload: compact }
   letters-dedup: { kind: resonance, threshold: 0.35, semanticDedup: 8, semanticDedupFor: 1 h, encoder: letter-grams }
   meaning-text: { kind: resonance, threshold: 0.35, payload: text }
   meaning-dedup: { kind: resonance, threshold: 0.35, semanticDedup: 8, semanticDedupFor: 1 h }

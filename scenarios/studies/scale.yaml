@@ -17,7 +17,7 @@ audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 faults: [{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }] # the clocks wander
 protocols:
   mqtt-deadband: { delta: 9 Hz, payload: compact } # the change that a threshold of 0.15 stands for
-  mqtt-sn: { delta: 9 Hz }
+  mqtt-sn: { qos: 0, delta: 9 Hz }
   tree: { kind: resonance, threshold: 0.15, route: tree }
   full:
     kind: resonance

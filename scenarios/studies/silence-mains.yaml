@@ -13,8 +13,8 @@ battery: { kind: cr2032, temperature: 20 °C }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 protocols:
-  every-reading: { kind: mqtt-sn, payload: compact }
-  changes: { kind: mqtt-sn, payload: compact, delta: 6 Hz }
+  every-reading: { kind: mqtt-sn, qos: 0, payload: compact }
+  changes: { kind: mqtt-sn, qos: 0, payload: compact, delta: 6 Hz }
 show: [lifetime]
 sweep:
   sensor.every: [10 s, 30 s, 1 min, 5 min]

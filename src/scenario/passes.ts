@@ -4,6 +4,7 @@ import { expandCompare } from "./compare.ts";
 import { loadCustomModules } from "./custom-modules.ts";
 import { findDeadbandThresholds, fitThresholds, type WrittenDeadband } from "./defaults/deadband-threshold.ts";
 import { deriveDirection, deriveGateways, deriveSettings, deriveWarmup } from "./defaults/derive.ts";
+import { deriveFullStacks } from "./defaults/full-stack.ts";
 import { findQuestions, type Question } from "./defaults/questions.ts";
 import { type SensorFacts, Site } from "./defaults/site.ts";
 import { deriveTestAlarms, deriveTestTime } from "./defaults/test-alarms.ts";
@@ -106,6 +107,7 @@ const PASSES: { readonly [name: string]: Pass } = {
   askAndDerive(draft) {
     const { site, deadbands, filtered = [] } = draft;
     if (site === undefined) return;
+    deriveFullStacks(site);
     deriveTestAlarms(site);
     moveBetweenSteps(site, deadbands);
     deriveEncoder(site, deadbands);

@@ -192,7 +192,7 @@ function inferNetworkMode(root: MutableSettings): void {
   const isMesh = kinds.some(formsMesh);
   if (isMesh && withMeshDefaults !== undefined) root.radio = withMeshDefaults(settings);
   if (!isMesh && server !== undefined && root.topology === undefined && kinds.some(usesNetworkServer))
-    root.radio = server.settingsFor(settings);
+    root.radio = server.settingsFor(settings, !kinds.every(usesNetworkServer));
 }
 
 /** The kind that an entry names, or else `name`. */

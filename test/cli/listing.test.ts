@@ -190,6 +190,7 @@ describe("the argument of list", () => {
       "digestWindow",
       "tieShuffle",
       "outOfRange",
+      "oversizedMessages",
     ];
     expect(names("scenario").filter((path) => !path.startsWith("references."))).toEqual([
       ...settings,

@@ -32,7 +32,7 @@ const PROTOCOLS = [
   "kind: send-all, route: flood, ttl: 8",
   "kind: mqtt",
   "kind: mqtt, qos: 2",
-  "kind: mqtt-sn",
+  "kind: mqtt-sn, qos: 0",
   "kind: mqtt-sn, qos: 1",
   "kind: mqtt-sn, qos: -1",
 ];
@@ -239,7 +239,6 @@ describe("a scenario", () => {
   });
 
   it.each([
-    ["kind: mqtt-sn, qos: -1", "protocols.*.qos"],
     ["kind: mqtt, retain: true", "protocols.p.retain"],
     ["kind: mqtt-sn, batch: 1 min", "protocols.p.batch"],
   ])("warns of a setting that does not act on such messages: %s", (entry, path) => {

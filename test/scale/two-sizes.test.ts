@@ -42,6 +42,7 @@ const CASES = [
   ...["mqtt-deadband", "deadband", "prediction"].map((kind) => [kind, "delta: 6"]),
   ["resonance", `route: flood, ttl: 2, framing: v-frame, phase: {}, ${ALIGNMENT}`],
   ["resonance-aligned", ALIGNMENT],
+  ["resonance-full", `ttl: 2, ${ALIGNMENT}`],
   ["label-on-change", "", ...bearings("60 s")],
   ["latent-stream", "dimensions: 16", "duration=8 min"],
   ["lorawan", "", ...LORA, "radio={ kind: lora, preset: DR5 }"],

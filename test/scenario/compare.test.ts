@@ -1,4 +1,5 @@
 // `compare` and thresholds in the sensor's unit, as the loader expands them. Tests apply overrides to SITE, as `--set` does.
+
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { effectiveDeadband } from "../../models/base/encoder.ts";
@@ -6,6 +7,7 @@ import { parseScenario } from "../../src/scenario/load.ts";
 import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { protocolSettings } from "../../src/scenario/tune/protocol-settings.ts";
 import { selectionOverrides, selectProtocols } from "../../src/study/protocol-selection.ts";
+import { searchSpace } from "../../src/study/search/space/search-space.ts";
 import { assertProperty, reach } from "../support/properties.ts";
 import { derivedScenarioOf, runDerived } from "../support/scenarios.ts";
 
@@ -33,7 +35,7 @@ function filterOf({ threshold, encoder: { range, dimensions, levels = dimensions
 }
 
 describe("compare", () => {
-  it("gives an added row the settings of the usual row of its kind", () => {
+  it("gives an added row the deadband, if its kind filters like one of the five", () => {
     const added = [
       "protocols.udp=deadband",
       "protocols.twin=resonance",
@@ -52,7 +54,7 @@ describe("compare", () => {
     const { protocols } = settingsOf();
     expect(Object.keys(protocols)).toEqual(ROWS);
     expect(protocols).toMatchObject({
-      mqtt: { qos: 0, payload: "binary", topic: "{node}" },
+      mqtt: { qos: 0, payload: "binary" },
       "mqtt-deadband": { delta: 1, payload: "binary" },
       "mqtt-sn": { delta: 1, qos: -1, payload: "binary" },
       resonance: { vector: "binary", alignment: "off", phase: "off", encoder: { dimensions: 220 } },
@@ -60,6 +62,35 @@ describe("compare", () => {
     });
     expect(filterOf(protocols.resonance)).toEqual({ deadband: expect.closeTo(1), steps: expect.closeTo(5.5) });
     expect(filterOf(protocols["resonance-full"])).toEqual({ deadband: expect.closeTo(1), steps: expect.closeTo(2.5) });
+  });
+
+  describe.each([
+    ["low-power listening", []],
+    ["subscribers", ["audience=all"]],
+    ["TSCH", ["radio.listening=tsch"]],
+    ["sleeping leaves", ["radio.listening=sleepy-leaf"]],
+    ["Wi-Fi", ["radio=wifi"]],
+    ["LoRaWAN", ["radio=lora"]],
+    ["LoRaWAN at a written rate", ["radio={ kind: lora, spreadingFactor: 9 }"]],
+  ])("with %s", (_, site) => {
+    const filters = { mqtt: "", "mqtt-deadband": "delta: 1 °C", "mqtt-sn": "delta: 1 °C" };
+    const listOf = (nameOf) => [
+      "compare=",
+      ...ROWS.map((kind) => `protocols.${nameOf(kind)}={ kind: ${kind}, ${filters[kind] ?? "threshold: 1 °C"} }`),
+    ];
+    const resultOf = (...set) => runDerived(SITE, ["duration=20 min", ...site, ...set]);
+    const digestsOf = ({ protocols }) => Object.values(protocols).map(({ digest }) => digest);
+
+    it("gives the digests of a list of the same rows, on one network", () => {
+      const compared = resultOf();
+      expect(digestsOf(resultOf(...listOf((kind) => `my-${kind}`)))).toEqual(digestsOf(compared));
+      expect(compared.diagnostics.map(({ code }) => code)).not.toContain("mixed-networks");
+    });
+
+    it("differs from a list with one other setting", () => {
+      const other = resultOf(...listOf((kind) => kind), "protocols.mqtt-sn.qos=1");
+      expect(digestsOf(other)).not.toEqual(digestsOf(resultOf()));
+    });
   });
 
   it("leaves the check interval alone", () => {
@@ -119,7 +150,7 @@ describe("compare", () => {
   it("adds a gateway for MQTT's broker where all nodes subscribe, and one link on Wi-Fi", () => {
     expect(settingsOf("audience=all")).toMatchObject({
       nodes: { gateways: 1 },
-      protocols: { resonance: { route: "flood" } },
+      protocols: { "resonance-full": { route: "flood", forward: { kind: "counter", gatewayEcho: false } } },
     });
     expect(settingsOf("radio=wifi").radio.link).toBe("access-point");
   });
@@ -143,6 +174,7 @@ describe("compare", () => {
 
   it.each([
     { set: ["radio=ble"], path: "compare" },
+    { set: ["radio={ kind: lora, preset: LongFast }"], path: "compare" },
     { set: ["nodes.placement=", "topology=line", "radio="], path: "compare" },
     { set: ["sensor=bearing", "encoder="], path: "compare" },
     { set: ["sensor=", "traffic={ kind: poisson, every: 1 min, size: 20 B }"], path: "compare" },
@@ -167,6 +199,15 @@ describe("compare", () => {
   it("makes a swept deadband a factor", () => {
     const { axes } = loadSweep(SITE, { file: "site.yaml", set: ["compare.deadband=1 °C,2 °C"] });
     expect(axes).toMatchObject([{ paths: ["compare.deadband"], isChoice: false }]);
+  });
+
+  it("leaves a search the same parameters as a listed full stack has", () => {
+    const spaceOf = (...set) =>
+      searchSpace(derivedScenarioOf(SITE, set), () => "", "resonance-full", {
+        latencyLimitUs: 2e6,
+        narrowed: {},
+      }).parameters.map(({ name, patches, start }) => ({ name, patches, start }));
+    expect(spaceOf("compare=", "protocols.resonance-full.threshold=1 °C")).toEqual(spaceOf());
   });
 
   it("fixes only the filters for a search", () => {

@@ -24,6 +24,8 @@ export interface ProtocolProfile {
   readonly events?: "alarms" | "questions" | "tokens" | "none";
   /** Whether it is a phase lock itself, whose settings then stand at its top level, and not under `phase`. */
   readonly isPhaseLock?: true;
+  /** Whether it is Resonance with all the parts that a site can use, which the loader derives. */
+  readonly takesAllParts?: true;
   /** Wireshark's dissector for its datagrams. */
   readonly dissector?: string;
   /** Set for the protocols that are made for LoRa. */

@@ -21,15 +21,20 @@ export function isLorawan(preset: PresetName): boolean {
 
 /**
  * The LoRaWAN network server. Its devices sleep while mesh nodes always listen, which would dominate any comparison. Unless the scenario
- * asks for a mesh, all protocols therefore run on LoRaWAN devices, each at its fastest usable data rate.
+ * asks for a mesh, all protocols therefore run on LoRaWAN devices, each at its fastest usable data rate, or at a written one.
  */
 export const lorawanServer: NetworkServer<LoraSpec> = {
   mediumOf: (spec) => spec.lorawan?.() ?? spec,
-  settingsFor: (raw) => {
-    const isChosen = ["preset", "spreadingFactor", "bandwidth"].some((name) => raw[name] !== undefined);
-    if (isChosen) return raw;
-    return { adaptive: true, ...raw, preset: raw.region === "us915" ? FASTEST.us915 : FASTEST.eu868 };
+  settingsFor: (raw, hasOtherProtocols) => {
+    const region = raw.region === "us915" ? "us915" : "eu868";
+    if (raw.preset !== undefined) return raw;
+    if ((raw.spreadingFactor ?? raw.bandwidth) === undefined)
+      return { adaptive: true, ...raw, preset: FASTEST[region] };
+    // Alone, LoRaWAN finds this data rate itself, and falls back to ADR where that cannot work.
+    const preset = hasOtherProtocols ? findDataRate(region, raw as Partial<Settings>) : undefined;
+    return preset === undefined ? raw : { ...raw, preset };
   },
+  isSelected: (raw) => isLorawan(String(raw.preset) as PresetName),
 };
 
 /** Maximum application payload in bytes, by spreading factor, for a bandwidth. */
@@ -45,7 +50,7 @@ export function payloadsByFactor(region: RegionName, bandwidthHz: number): Reado
 }
 
 /** The region's data rate with this spreading factor, preferably at this bandwidth. */
-function findDataRate(region: RegionName, { spreadingFactor, bandwidth }: Settings): PresetName | undefined {
+function findDataRate(region: RegionName, { spreadingFactor, bandwidth }: Partial<Settings>): PresetName | undefined {
   const presets = Object.entries(presetsByRegion[region]) as [PresetName, Preset][];
   const rates = presets.filter(([name, preset]) => isLorawan(name) && preset.spreadingFactor === spreadingFactor);
   return (rates.find(([, { bandwidthHz }]) => bandwidthHz === bandwidth) ?? rates.at(0))?.[0];

@@ -16,7 +16,7 @@ const LEAVES = "nodes.mains=relays";
 const [ESP32, NRF52] = ["nodes.board=heltec-v3", "nodes.board=rak4631"];
 const radio = (settings: string) => `radio={ kind: ${settings} }`;
 const protocol = (settings: string) => `protocols.p={ kind: ${settings} }`;
-const SN = protocol("mqtt-sn");
+const SN = protocol("mqtt-sn, qos: 0");
 const REFUSALS = ["saves-no-power", "radio-stays-on", "phase-not-followed"] as const;
 
 /** The other settings, and the outcome. */
@@ -144,7 +144,7 @@ nodes: { count: 1, mains: relays, placement: { kind: line, spacing: 5 m } }
 radio: { kind: ieee802154, listening: always-on, leaves: lpl }
 battery: { kind: cr2032, buffered: true }
 sensor: { kind: episodes, every: 10 min, episode: { every: 1 h, lasts: 5 min } }
-protocols: { p: { kind: mqtt-sn, sleep: 1 h } }`,
+protocols: { p: { kind: mqtt-sn, qos: 0, sleep: 1 h } }`,
       set,
       { isChecked: true },
     ).protocols.p;

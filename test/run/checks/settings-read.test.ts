@@ -181,6 +181,7 @@ const SCENARIOS: readonly string[][] = [
     "por",
     "resonance-por",
     "resonance-aligned",
+    "{ kind: resonance-full, alignment: { with: nobody } }",
     "mqtt",
     "mqtt-sn",
     "coap",

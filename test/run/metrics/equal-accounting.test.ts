@@ -16,7 +16,7 @@ audience: sink
 protocols: { ${protocols} }
 `;
 const MQTT = "mqtt-deadband: { delta: 30 Hz }";
-const MQTT_SN = "mqtt-sn: { delta: 30 Hz }";
+const MQTT_SN = "mqtt-sn: { delta: 30 Hz, qos: 0 }";
 const COAP = "coap: { delta: 30 Hz }";
 const RESONANCE = "resonance: { threshold: 0.5 }";
 

@@ -60,13 +60,14 @@ const RUNS = [
   text(`${lossyLine({ lossPercent: 10, retries: 1 })}protocols:
   mqtt: { qos: 1 }
   mqtt-deadband: { delta: 1 Hz }
-  mqtt-sn:
+  mqtt-sn: { qos: 0 }
   coap:
   send-all:
   deadband: { delta: 1 Hz }
   prediction: { delta: 1 Hz }
   resonance: { route: flood, forward: { kind: plumtree }, framing: v-frame }
   resonance-aligned:
+  resonance-full:
 `),
   ...ifKind(
     "latent-stream",

@@ -58,7 +58,7 @@ radio: { kind: ieee802154, listening: always-on }
 sensor: { kind: episodes, every: 1 min, baseline: 5 °C, noise: 0.2 °C, episode: { every: 1 h, lasts: 10 min, magnitude: [3 °C, 8 °C] } }
 encoder: { kind: level-hdc, range: [0 °C, 30 °C], dimensions: 96 }
 protocols:
-  mqtt-sn: { delta: 1 °C, keepAlive: 12 h }
+  mqtt-sn: { qos: 0, delta: 1 °C, keepAlive: 12 h }
   resonance: { threshold: 0.033 }
 `;
   const causesWith = (set: readonly string[]) =>

@@ -290,7 +290,13 @@ describe("what else differs", () => {
     rival: { footing: { [key]: other } },
   });
   const POWER = differing("txPowerDbm", 8, 4);
-  const differencesOf = (...pairs) => write(pairs).differences;
+  const isOnFilter = (line) => line.includes("mqtt-deadband");
+  it("names the filter as what is measured, only if no MQTT has one", () => {
+    expect(write([won()]).differences.filter(isOnFilter)).toHaveLength(1);
+    expect(write([won(), won({ role: "filtered" })]).differences.filter(isOnFilter)).toEqual([]);
+  });
+
+  const differencesOf = (...pairs) => write(pairs).differences.filter((line) => !isOnFilter(line));
 
   it("is stated once for all the rivals that it concerns", () => {
     expect(differencesOf(won(POWER), won({ ...POWER, role: "filtered" }), won({ role: "stock" }))).toEqual([
@@ -302,7 +308,8 @@ describe("what else differs", () => {
     const pair = won({ ...differing("listening", "tsch", "lpl"), role: "variant" });
     const countWith = (protocol) => {
       const sides = ["lead", protocol].map((protocol) => ({ protocol, settings: {} }));
-      return write([won(), pair], { scanning: { factors: {}, sides, perDayS: 90 } }).differences.length;
+      const { differences } = write([won(), pair], { scanning: { factors: {}, sides, perDayS: 90 } });
+      return differences.filter((line) => !isOnFilter(line)).length;
     };
     expect(["variant", "plain"].map(countWith)).toEqual([1, 2]);
   });

@@ -279,6 +279,9 @@ export class SnClient {
   #onSubscribed(topicId: number): void {
     const filter = this.#settings.filters[this.#state.subscribed++];
     if (topicId !== 0 && !hasWildcard(filter)) this.#topics.set(topicId, filter);
+    // Under QoS −1 no topic is registered, so the last subscription completes the session.
+    const { qos, filters } = this.#settings;
+    if (qos === -1 && this.#state.subscribed === filters.length) this.#port.sessionEvent?.("connected");
   }
 
   #onPuback(messageId: number, returnCode: number): void {

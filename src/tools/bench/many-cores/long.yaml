@@ -10,7 +10,7 @@ sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { 
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
 audience: { grace: 0 s }
 protocols:
-  mqtt-sn: { delta: 6.88 Hz, payload: json }
+  mqtt-sn: { qos: 0, delta: 6.88 Hz, payload: json }
   tree: { kind: resonance, route: tree, vector: trit5 }
 sweep: { protocols.tree.threshold: [0.1, 0.15] }
 repeat: { seeds: 400 }

@@ -26,7 +26,7 @@ const partsEndingAt = (endsS: readonly number[]) =>
   `sensor.parts=${endsS.map((endS, at) => `[[${endsS[at - 1] ?? 0} s, ${endS} s]]`)}`;
 const logIn = (file: string) => ({ variable: "RESONANCE_DATA", file, setting: "sensor.file" }) as const;
 const MASKED_HOURLY =
-  "protocols.masked-hourly={ kind: mqtt-sn, delta: 0, within: 1 h, numbers: false, payload: compact }";
+  "protocols.masked-hourly={ kind: mqtt-sn, qos: 0, delta: 0, within: 1 h, numbers: false, payload: compact }";
 
 /** @param earlierParts the first parts, which are not judged */
 function measureLog(study: Study, earlierParts: number) {

@@ -9,7 +9,7 @@ sensor: { kind: text, file: messages.csv, event: topic }
 audience: { who: sink, grace: 1 min }
 reporting: { silence: off } # no heartbeat repeats a message
 protocols:
-  masked: { kind: mqtt-sn, delta: 0, numbers: false, payload: compact }
+  masked: { kind: mqtt-sn, qos: 0, delta: 0, numbers: false, payload: compact }
   letters: { kind: resonance, route: tree, payload: text, encoder: { kind: letter-grams, codes: false } }
   distilled:
     kind: resonance

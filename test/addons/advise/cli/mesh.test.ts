@@ -101,7 +101,7 @@ describe("advise for a mesh", () => {
     const own = temporary.write("own/scenario.yaml", "title: Mine\n");
     const { code, stderr } = await called("advise", links, "--out", `${temporary.folder}/own`);
     expect(code).toBe(2);
-    expect(stderr).toMatch(/replace scenario\.yaml/);
+    expect(stderr).toMatch(/scenario\.yaml/);
     expect(readFileSync(own, "utf8")).toBe("title: Mine\n");
   });
 

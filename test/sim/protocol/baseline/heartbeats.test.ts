@@ -14,7 +14,7 @@ sensor: { kind: vibration, every: 60 s }
 encoder: { kind: level-hdc, range: [0 Hz, 1000 Hz] }
 protocols:
   mqtt-deadband: { delta: 900 Hz }
-  mqtt-sn: { delta: 900 Hz }
+  mqtt-sn: { qos: 0, delta: 900 Hz }
   connectionless: { kind: mqtt-sn, qos: -1, delta: 900 Hz }
   coap: { delta: 900 Hz }
   deadband: { delta: 900 Hz }
@@ -93,7 +93,7 @@ encoder: { kind: level-hdc, range: [0 Hz, 100 Hz] }
 audience: { who: sink, alarm: { outside: [40 Hz, 60 Hz] } }
 protocols:
   mqtt-deadband: { delta: 1 Hz }
-  mqtt-sn: { delta: 1 Hz }
+  mqtt-sn: { qos: 0, delta: 1 Hz }
   coap: { delta: 1 Hz }
   deadband: { delta: 1 Hz }
   prediction: { delta: 1 Hz }

@@ -130,7 +130,7 @@ nodes: { count: 2, gateways: 1 }
 topology: { kind: line }
 sensor: { kind: vibration, every: 60 s }
 audience: ${audience}
-protocols: { awake: { kind: mqtt-sn, keepAlive: 1 min }, loose: { kind: mqtt-sn, qos: -1, keepAlive: 1 min } }
+protocols: { awake: { kind: mqtt-sn, qos: 0, keepAlive: 1 min }, loose: { kind: mqtt-sn, qos: -1, keepAlive: 1 min } }
 `);
     const keepAlives = assumptions.filter((line) => line.startsWith("keepAlive"));
     expect(keepAlives.map((line) => line.match(/awake|loose/g)?.join(", "))).toEqual([protocols]);

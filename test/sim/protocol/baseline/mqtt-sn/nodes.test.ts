@@ -327,11 +327,4 @@ describe("the settings of MQTT-SN", () => {
   ])("do not warn of sleep if $site", ({ settings, context }) => {
     expect(sleepWarnings(settings, context)).toEqual([]);
   });
-
-  it("warn that destinations ignore QoS −1, and only if there are any", () => {
-    const warning = { code: "ignored-setting", path: "protocols.*.qos" };
-    expect(ask("diagnostics", { qos: -1 }, { addressed: ADDRESSED })).toMatchObject([warning]);
-    expect(ask("diagnostics", { qos: 0 }, { addressed: ADDRESSED })).toEqual([]);
-    expect(ask("diagnostics", { qos: -1 }, { addressed: NO_RECEIVERS })).toEqual([]);
-  });
 });

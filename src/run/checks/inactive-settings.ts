@@ -8,6 +8,7 @@ import type {
   ProtocolUsage,
 } from "../../../sim/protocol/framework/protocol-profile.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import { namesAlarm } from "../../scenario/defaults/test-alarms.ts";
 import { surveySources } from "../../scenario/describe-traffic.ts";
 import { sharesEncoder } from "../../scenario/own-dimensions.ts";
 import { describeRouteSite, findProtocol, profileOf, setsFilter } from "../../scenario/protocol-profile.ts";
@@ -15,7 +16,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { hasReceivers } from "../../scenario/trained-encoders.ts";
 import { clockRules } from "../site/accelerator-choices.ts";
 import { findMobility } from "../site/movement.ts";
-import { hasLevelAlarm, namesAlarm } from "../truth/evaluation-rules.ts";
+import { hasLevelAlarm } from "../truth/evaluation-rules.ts";
 
 /** A setting that cannot affect the run. */
 export interface InactiveSetting {

@@ -126,11 +126,6 @@ export function hasLevelAlarm({ alarm, perNode = [] }: AudienceSettings): boolea
   return [alarm, ...perNode.map((own) => own.alarm)].some((rule) => rule !== undefined && rule.rate === undefined);
 }
 
-/** Whether the scenario names an alarm of any kind, for any node. */
-export function namesAlarm({ alarm, perNode = [] }: AudienceSettings): boolean {
-  return alarm !== undefined || perNode.some((own) => own.alarm !== undefined);
-}
-
 /** Whether any node has this limit. */
 export function hasLimit(rules: EvaluationRules, limit: keyof NodeLimits): boolean {
   return rules[limit] !== undefined || rules.perNode?.some((overrides) => overrides?.[limit] !== undefined) === true;

@@ -141,7 +141,7 @@ describe("the library installed as a package", () => {
     const { status, stdout, stderr } = node(folder, "sample.mts");
     expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
     expect(stdout).toMatch(
-      /^Resonance sent \d+ messages, the deadband \d+\.\nThe sink's estimates were off by 0\.\d+ of the readings' range\.\n/,
+      /^Resonance sent \d+ messages, the deadband \d+\.\nThe sink's estimates were off by \d+\.\d+, in the readings' unit\.\n/,
     );
     const page = readFileSync(join(folder, "out/by-program/report.html"), "utf8");
     for (const script of PAGE_SCRIPTS) expect(page.includes(script)).toBe(true);

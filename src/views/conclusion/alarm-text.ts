@@ -7,8 +7,17 @@ import { valueText } from "../protocols/metric-column.ts";
 /** The wait for a sample is named from this share of the delay on. Our choice. */
 const SAMPLING_SHARE = 0.5;
 
+/** A filter sends few messages, so those of an outage can dominate its PDR. */
+const TEST_ALARMS_NOTE =
+  "The figures, also the PDR, include test alarms that the simulator adds; audience.testAlarms: off leaves them out.";
+
 /** There is none without an alarm that the scenario names. */
 export function alarmSentences(decision: Decision): readonly string[] {
+  const slowest = slowestAlarmSentences(decision);
+  return slowest.length > 0 && decision.study.hasTestAlarms ? [...slowest, TEST_ALARMS_NOTE] : slowest;
+}
+
+function slowestAlarmSentences(decision: Decision): readonly string[] {
   const { study, groups } = decision;
   const entries = groups.flatMap((group) => group.entries);
   const alarm = findDecidingAlarm(decision);

@@ -64,3 +64,23 @@ it("the law catches a test alarm that only the condition has", async () => {
   const tested = { ...IDLE, "audience.testAlarms": { at: "15 min" } };
   expect([(await judge(untested)).isEligible, (await judge(untested, tested)).isEligible]).toEqual([true, false]);
 });
+
+const OUTAGE = [{ who: "gateways", at: "30 min", for: "20 min" }];
+
+/** The lines of an answer whose only limit is on the PDR. */
+async function answerWith(changes, also?) {
+  const [site] = await fc.sample(arbitrarySite, { seed: 1, numRuns: 1 });
+  const verdict = { require: ["pdr >= 1 %"], mayMiss: "100 %", ...(also && { also }) };
+  const scenario = { ...site, faults: [], protocols: { "mqtt-sn": { delta: 1 } }, verdict, ...changes };
+  const { report, study } = await sweep(scenario, { seeds: 2, workers: 1 });
+  return { isLost: JSON.stringify(report).includes("never arrives"), hasTestAlarms: study.hasTestAlarms };
+}
+
+it("an alarm that a required condition loses is named, although no limit concerns its delay", async () => {
+  expect(await answerWith({}, { outage: { faults: OUTAGE } })).toEqual({ isLost: true });
+  expect(await answerWith({}, { idle: IDLE })).toEqual({ isLost: false });
+});
+
+it("a result states that its figures include test alarms", async () => {
+  expect(await answerWith({ faults: OUTAGE })).toEqual({ isLost: true, hasTestAlarms: true });
+});

@@ -118,6 +118,8 @@ const creeping: Law = (row, simulator = simulate) =>
 const furtherGateway: Law = (row, simulator = simulate) => {
   // The further gateway would subscribe too, but the guests send to only one.
   if (row.subscribers === "all" && !("kind" in protocolOf(row))) return undefined;
+  // As a subscriber it also rebroadcasts, and a managed flood then withholds copies that the ends of a line need.
+  if (row.subscribers === "all" && row.protocol === "meshtastic" && row.layout === "multi-hop") return undefined;
   const changes = significantChanges(row, { gateways: Number(row.gateways) + 1 }, simulator);
   return changes?.filter((change) => change === "pdr falls");
 };

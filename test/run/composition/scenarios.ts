@@ -166,7 +166,8 @@ export function protocolOf(row: Row): object {
   const model = catalogues.protocols[entry.kind];
   if (model === undefined) return entry;
   const hasWindows = row.workload === "bearing";
-  const floods = entry.route === "flood" || row.subscribers === "all" || row.gateways === "0";
+  const floods =
+    entry.route === "flood" || model.profile.takesAllParts || row.subscribers === "all" || row.gateways === "0";
   return {
     ...requiredSettings(model, row),
     ...("threshold" in model.parameters && { threshold: 0.02 }),

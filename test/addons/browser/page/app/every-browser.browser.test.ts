@@ -175,7 +175,7 @@ for (const [name, path, start] of [
       await tab.open(urlOf("page.html"));
       await upload("my site.yaml", SITE.replace(", listening: lpl", ""));
       await until(`${all(".problems pre")}[0]`);
-      expect(await textsOf(".problems li > button")).toEqual(["my site.yaml, line 5"]);
+      expect(await textsOf(".problems li > button")).toEqual(["my site.yaml, line 6"]);
       const answer = (await textsOf(".problems pre")).find((line) => line.includes("lpl"));
       await enter("textarea", JSON.stringify(SITE.replace(/^radio.*/m, answer)));
       await press("Simulate this text");

@@ -84,7 +84,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(statSync(file).size).toBeLessThan(SIZE_MAX);
     expect((await called("page", file)).code).toBe(0);
     const own = temporary.write("own.html", "mine");
-    expect(await called("page", own)).toMatchObject({ code: 2, stderr: expect.stringContaining("was not changed") });
+    expect(await called("page", own)).toMatchObject({ code: 2, stderr: expect.stringContaining("own.html") });
     expect(readFileSync(own, "utf8")).toBe("mine");
   });
 

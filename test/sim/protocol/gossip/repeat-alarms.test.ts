@@ -52,6 +52,10 @@ it.each([
   ["tree", true, false],
 ])("with route: %s and a limit on alarms: %s, a search tries it: %s", (route, boundsAlarms, isTried) => {
   const scenario = derivedScenarioOf(SITE, [`protocols.p={ kind: deadband, delta: 1 °C, route: ${route} }`]);
-  const { parameters } = searchSpace(scenario, () => "", "p", { latencyLimitUs: undefined, boundsAlarms, narrowed: {} });
+  const { parameters } = searchSpace(scenario, () => "", "p", {
+    latencyLimitUs: undefined,
+    boundsAlarms,
+    narrowed: {},
+  });
   expect(parameters.some(({ patches }) => patches.some((patch) => "protocols.p.repeatAlarms" in patch))).toBe(isTried);
 });

@@ -6,7 +6,7 @@ description: >
 seed: desk
 duration: 2 d
 nodes: { count: 1, board: esp32, draws: [ds18b20, mcp1700, { sample: 47 mA, for: 750 ms }], placement: { kind: line, spacing: 5 m } }
-radio: { kind: wifi, link: esp-now }
+radio: { kind: wifi, link: esp-now, sleep: deep }
 channel: { environment: office }
 battery: { kind: li-ion-18650, cutOff: 3.4 V }
 sensor: { kind: episodes, every: 5 min, baseline: 21 °C, noise: 0.1 °C, episode: { every: 12 h, lasts: 1 h, magnitude: [5 °C, 10 °C] } }

@@ -3,7 +3,7 @@ description: A base for `resonance hunt`, which varies the network, the faults a
 duration: 30 min
 warmup: 0 s
 nodes: { count: 5, board: esp32, placement: { kind: grid, spacing: 5 m } }
-radio: { kind: wifi, link: esp-now }
+radio: { kind: wifi, link: esp-now, sleep: deep }
 channel: { environment: office }
 sensor: { kind: episodes, every: 30 s, episode: { every: 10 min, lasts: 3 min } }
 encoder: { kind: level-hdc, dimensions: 16, range: [20, 80] }

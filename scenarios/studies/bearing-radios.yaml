@@ -31,8 +31,8 @@ sweep:
     radio:
       - { kind: ieee802154, listening: { kind: sleepy-leaf, pollInterval: 60 s } }
       - { kind: ble }
-      - { kind: wifi, link: esp-now }
-      - { kind: wifi, link: access-point }
+      - { kind: wifi, link: esp-now, sleep: deep }
+      - { kind: wifi, link: access-point, sleep: deep }
       - { kind: lora, preset: DR5, region: eu868 }
     nodes.board: [nrf52840, nrf52840, esp32, esp32, rak4631]
     battery: [cr2032, cr2032, li-ion-18650, li-ion-18650, ls14500]

@@ -3,7 +3,7 @@ seed: bench
 duration: 1 d
 nodes: { count: 1000, board: esp32, placement: { kind: grid, spacing: 2 m, columns: 32 } }
 channel: { environment: ideal }
-radio: wifi
+radio: { kind: wifi, sleep: deep }
 battery: { kind: linear, capacity: 2000 mAh }
 sensor:
   kind: episodes

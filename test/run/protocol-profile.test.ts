@@ -83,17 +83,17 @@ describe("a module", () => {
   ])("on Wi-Fi beside MQTT does not depend on a third row, if it %s", (_, members, sharesLink) => {
     const rows = { "mqtt-deadband": { delta: "7 Hz" }, mine: { from: moduleWith(members), threshold: "7 Hz" } };
     const [two, three] = [rows, { ...rows, deadband: { delta: "7 Hz" } }].map((all) =>
-      resultOf(all, { radio: "wifi" }),
+      resultOf(all, { radio: { kind: "wifi", sleep: "deep" } }),
     );
     expect(two.protocols.mine.digest).toBe(three.protocols.mine.digest);
-    const alone = resultOf({ mine: rows.mine }, { radio: "wifi" });
+    const alone = resultOf({ mine: rows.mine }, { radio: { kind: "wifi", sleep: "deep" } });
     expect(two.protocols.mine.digest !== alone.protocols.mine.digest).toBe(sharesLink);
     expect(two.diagnostics.some(({ code, path }) => code === "no-effect" && path === "radio.link")).toBe(!sharesLink);
   });
 
   it("that opens streams takes Resonance to its access point, as MQTT does", () => {
     const mine = { from: moduleWith("needs: { routes: true, streams: true },") };
-    const { scenario } = load({ mine, resonance: { threshold: "7 Hz" } }, { radio: "wifi" });
+    const { scenario } = load({ mine, resonance: { threshold: "7 Hz" } }, { radio: { kind: "wifi", sleep: "deep" } });
     expect(scenario.settings.radio.link).toBe("access-point");
   });
 

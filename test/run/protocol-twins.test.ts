@@ -39,8 +39,8 @@ const SITES = {
   "low-power listening": { ...readings, protocols: { mqtt: {}, resonance: { threshold: "7 Hz" } } },
   "all subscribe": { ...readings, audience: "all" },
   "a relay fails": { ...readings, faults: [{ kind: "down", who: ["node-1"], at: "4 min" }] },
-  "Wi-Fi beside MQTT": { ...readings, radio: "wifi", protocols: { mqtt: {} } },
-  "Wi-Fi beside raw UDP": { ...readings, radio: "wifi", protocols: { "send-all": {} } },
+  "Wi-Fi beside MQTT": { ...readings, radio: { kind: "wifi", sleep: "deep" }, protocols: { mqtt: {} } },
+  "Wi-Fi beside raw UDP": { ...readings, radio: { kind: "wifi", sleep: "deep" }, protocols: { "send-all": {} } },
   LoRa: { ...readings, nodes: line("300 m"), radio: "lora" },
   Bluetooth: { ...readings, nodes: line("5 m"), radio: "ble" },
 };

@@ -132,7 +132,7 @@ describe("the validation statement of a result", () => {
 title: One device
 duration: 10 min
 nodes: { count: 1, board: esp8266, placement: { kind: line, spacing: 5 m } }
-radio: wifi
+radio: { kind: wifi, sleep: deep }
 sensor: { kind: vibration, every: 5 min }
 audience: sink
 protocols: { mqtt: }

@@ -69,7 +69,7 @@ describe("compare", () => {
     ["subscribers", ["audience=all"]],
     ["TSCH", ["radio.listening=tsch"]],
     ["sleeping leaves", ["radio.listening=sleepy-leaf"]],
-    ["Wi-Fi", ["radio=wifi"]],
+    ["Wi-Fi", ["radio={ kind: wifi, sleep: deep }"]],
     ["LoRaWAN", ["radio=lora"]],
     ["LoRaWAN at a written rate", ["radio={ kind: lora, spreadingFactor: 9 }"]],
   ])("with %s", (_, site) => {
@@ -131,7 +131,7 @@ describe("compare", () => {
     { set: ["protocols.resonance-full.radio.listening=always-on"], title: "4 parts" },
     { set: ["protocols.resonance-full.radio.listening={ kind: lpl, interval: 1 s }"], title: "full" },
     { set: ["protocols.resonance-full={ phase: off, alignment: off }"], title: "3 parts" },
-    { set: ["radio=wifi"], title: "3 parts" },
+    { set: ["radio={ kind: wifi, sleep: deep }"], title: "3 parts" },
     { set: ["radio=lora"], title: "3 parts" },
   ])("names the last row by its parts: $title for $set", ({ set, title }) => {
     const row = fullRow(...set);
@@ -152,7 +152,7 @@ describe("compare", () => {
       nodes: { gateways: 1 },
       protocols: { "resonance-full": { route: "flood", forward: { kind: "counter", gatewayEcho: false } } },
     });
-    expect(settingsOf("radio=wifi").radio.link).toBe("access-point");
+    expect(settingsOf("radio={ kind: wifi, sleep: deep }").radio.link).toBe("access-point");
   });
 
   it.each([

@@ -36,7 +36,7 @@ const RADIOS = {
   ...byKind(otherRadios),
   "sleepy-leaf": { kind: "ieee802154", listening: { kind: "sleepy-leaf", pollInterval: "5 s" } },
   // Without a link or a preset, the list of protocols would choose the network.
-  wifi: { kind: "wifi", link: "esp-now" },
+  wifi: { kind: "wifi", link: "esp-now", sleep: "deep" },
   lora: { kind: "lora", preset: "ShortFast" },
   lorawan: { kind: "lora", preset: "DR5" },
   "lorawan-adr": { kind: "lora", preset: "DR5", adaptive: true },

@@ -77,8 +77,8 @@ describe("a derived value", () => {
     [`${OF_ROW}.ttl`, [FLOOD, "nodes.gateways=2", "faults=[{ who: node-1, at: 2 h }]"], "auto"],
     ["nodes.gateways", ["audience=all"], 1],
     ["nodes.gateways", ["audience=all", WITHOUT_MQTT], undefined],
-    ["radio.link", ["radio=wifi"], "access-point"],
-    ["radio.link", ["radio=wifi", WITHOUT_MQTT], undefined],
+    ["radio.link", ["radio={ kind: wifi, sleep: deep }"], "access-point"],
+    ["radio.link", ["radio={ kind: wifi, sleep: deep }", WITHOUT_MQTT], undefined],
     ["radio.adaptive", LORA, true],
   ])("of %s with %j is %j", (path, set, value) => {
     const scenario = derivedScenarioOf(SITE, set);

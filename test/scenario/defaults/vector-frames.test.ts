@@ -13,7 +13,7 @@ const NEAR = "10 m";
 const NETWORKS = [
   [{ kind: "ieee802154", listening: "lpl" }, NEAR],
   [{ kind: "ieee802154", listening: "tsch" }, NEAR],
-  [{ kind: "wifi" }, NEAR],
+  [{ kind: "wifi", sleep: "deep" }, NEAR],
   [{ kind: "lora", preset: "LongFast" }, NEAR],
   [{ kind: "lora", preset: "DR0", adaptive: false }, NEAR],
   [{ kind: "lora", preset: "DR3", adaptive: false }, NEAR],

@@ -28,7 +28,7 @@ let result: StudyResult;
 beforeAll(async () => {
   const file = write(
     "site.yaml",
-    `${SITE}sweep: { together: { radio: [{ kind: ieee802154, listening: lpl }, { kind: wifi, link: esp-now }], nodes.board: [nrf52840, esp32] } }`,
+    `${SITE}sweep: { together: { radio: [{ kind: ieee802154, listening: lpl }, { kind: wifi, link: esp-now, sleep: deep }], nodes.board: [nrf52840, esp32] } }`,
   );
   result = JSON.parse((await called("sweep", file, "--seeds", "2", "--workers", "1", "--out", out, "--json")).stdout);
 });

@@ -7,6 +7,7 @@ import { SetupError } from "../../../run/base/setup-error.ts";
 import { countMultiHopNodes } from "../../../run/plan/connectivity.ts";
 import { buildSensor } from "../../../run/site/sensor.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
+import { withValue } from "../../../scenario/shape.ts";
 import { boardName } from "./assumptions.ts";
 import { applyDeployment, type Deployment, rankingSettings } from "./deployment.ts";
 import { levelFilters } from "./level-filter.ts";
@@ -85,7 +86,8 @@ function analyzeDraft(drafted: FreeSettings, deployment: Deployment, file: strin
   const board = boardName(String((deployed.nodes as FreeSettings).board));
   const hardware = `${board} boards with ${technologies.map(({ name }) => name).join(" or ")}`;
   const power = devices === undefined ? choosePowerPlan(sockets, relays) : starPowerPlan(devices, hardware);
-  const world = applyPowerPlan(power, deployed);
+  const powered = applyPowerPlan(power, deployed);
+  const world = devices === undefined ? powered : withValue(powered, devices.path.split("."), devices.value);
   const opened = openDraft(world, request);
   // If most devices of a star network are out of reach, building the world reports it.
   const unreachable = devices && countInWorstSeed(countMultiHopNodes, topologyScenario(world, count), request);

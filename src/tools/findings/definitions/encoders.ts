@@ -66,7 +66,7 @@ export const ENCODER_CASES = {
   "bearings-wifi": {
     label: "Bearings, ESP-NOW",
     signal: BEARINGS,
-    set: ["radio={ kind: wifi }", "nodes.board=esp32", "battery=li-ion-18650"],
+    set: ["radio={ kind: wifi, sleep: deep }", "nodes.board=esp32", "battery=li-ion-18650"],
   },
   "bearings-lora": { label: "Bearings, LoRa", signal: BEARINGS, set: LORA },
   hapt: { label: "HAPT activities", signal: HAPT },

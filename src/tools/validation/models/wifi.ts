@@ -15,7 +15,7 @@ title: A device
 seed: validation
 duration: 1 d
 nodes: { count: 1, board: esp32, placement: { kind: line, spacing: 5 m } }
-radio: { kind: wifi, address: fixed }
+radio: { kind: wifi, sleep: deep, address: fixed }
 sensor: { kind: vibration, every: 5 min }
 audience: sink
 `;

@@ -100,7 +100,7 @@ function buildExactly(scenario: Scenario, text: FileTexts, dataSeed: string | un
     protocols.map(({ name, protocol }) => [
       name,
       lazily(() => {
-        const parents = surveyRoutes(world.world, protocol);
+        const parents = surveyRoutes(world, protocol);
         return parents === undefined ? world : buildWorld(scenario, text, dataSeed, parents);
       }),
     ]),

@@ -110,6 +110,7 @@ export function buildWorld(
   let sampled: SampledValues | undefined;
   return {
     world: spec,
+    testedNodes: population.testedNodes,
     ...(life && { life }),
     medium,
     ...(drawn.length > 0 && { faults: drawn, destroyedByEntry, recovery: planRecovery(disturbances, spec) }),
@@ -206,6 +207,7 @@ type NodesAndFaults = Omit<ReturnType<typeof buildFaults>, "faults"> & ReturnTyp
 
 /** The nodes of the ordinary run, with their hardware, samples and faults. */
 interface Population extends Pick<NodesAndFaults, "nodes" | "faults" | "disturbances" | "destroyedByEntry"> {
+  readonly testedNodes: BuiltWorld["testedNodes"];
   readonly drawn: readonly DrawnFault[];
   readonly faultWarnings: readonly Diagnostic[];
   /** The source of each node that has one. */
@@ -246,15 +248,18 @@ function populateNetwork(
   };
   const { listDrawn, diagnostics: faultWarnings, ...ordinary } = populate(durationUs, durationUs);
   const testAlarms = testAlarmsOf(settings.audience);
+  let testedNodes: Population["testedNodes"];
   if (testAlarms !== undefined) {
     const rules = buildEvaluationRules(settings.audience, ordinary.nodes, sensing.originals);
     const parents = lazily(() => surveyedParents ?? routingTree({ ...layout, nodes: plan.vertices }).parents);
     const riseUsOf = (node: number): number => senderOfNode[node]?.sensor.riseUs ?? 0;
-    ordinary.nodes = withTestAlarms({ ...ordinary, rules, parents, riseUsOf }, testAlarms);
+    const tested = withTestAlarms({ ...ordinary, rules, parents, riseUsOf }, testAlarms);
+    if (testAlarms.run !== "separate") ordinary.nodes = tested;
+    else if (tested.some(({ sensor }) => sensor?.tests !== undefined)) testedNodes = tested;
   }
   const nodesBySource = Map.groupBy(ordinary.nodes, (_, node) => senderOfNode[node]?.path);
   const nodesOf = (source: NodeSource) => nodesBySource.get(source.path) ?? [];
-  return { ...ordinary, drawn: listDrawn(), faultWarnings, senders, nodesOf, populate };
+  return { ...ordinary, testedNodes, drawn: listDrawn(), faultWarnings, senders, nodesOf, populate };
 }
 
 /** Which nodes receive the messages, and the rules by which their estimates are evaluated. */
@@ -271,7 +276,7 @@ function planEvaluation(
   settings: Settings,
   { sources, sensing, durationUs }: WorldInputs,
   { audienceMedium }: BuiltNetwork,
-  { nodes, disturbances }: Population,
+  { nodes, testedNodes = nodes, disturbances }: Population,
 ): EvaluationPlan {
   const { who, hops } = settings.audience;
   const addressed = describeAddressedTraffic(nodes);
@@ -285,7 +290,7 @@ function planEvaluation(
   const isUntested =
     testAlarmsOf(settings.audience) !== undefined &&
     disturbances.some(({ startUs }) => startUs > 0) &&
-    nodes.every(({ sensor }) => sensor?.tests === undefined);
+    testedNodes.every(({ sensor }) => sensor?.tests === undefined);
   const rules = {
     ...buildEvaluationRules(settings.audience, nodes, sensing.originals),
     ...(nearby && { nearby }),

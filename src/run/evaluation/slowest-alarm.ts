@@ -23,6 +23,8 @@ export type SlowestAlarm = {
   readonly samplingS: number;
   /** Whether the node's filter withheld that reading, or rounded it back across the limit. */
   readonly isWithheld: boolean;
+  /** Present if the simulator raised it as a test. */
+  readonly isTest?: true;
   /** The fault that began with it, if it is a test alarm. */
   readonly fault?: string;
 };
@@ -103,7 +105,7 @@ export function findSlowerAlarm(
     const delayS = isLost ? Infinity : (samplingUs + Math.min(arrivalUs, durationUs) - startUs) / US_PER_S;
     if (found !== undefined && delayS < (found.delayS ?? Infinity)) continue;
     const isDown = diedUs[node] <= startUs || outages?.(node).some((down) => isDuring(startUs, down.fromUs, down.toUs));
-    const { fault } = sensor!.tests?.find((test) => isDuring(startUs, test.fromUs, test.untilUs)) ?? {};
+    const test = sensor!.tests?.find(({ fromUs, untilUs }) => isDuring(startUs, fromUs, untilUs));
     found = slowerAlarm(found, {
       node: name,
       atS: startUs / US_PER_S,
@@ -115,7 +117,8 @@ export function findSlowerAlarm(
         arrivalUs > startUs &&
         !isDown &&
         (!record.wasPublished(node, startUs) || arrivesRounded(view.updates, startUs, arrivalUs, isNearLimit)),
-      ...(fault && { fault }),
+      ...(test && { isTest: true }),
+      ...(test?.fault && { fault: test.fault }),
     });
   }
   return found;

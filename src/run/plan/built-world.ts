@@ -6,7 +6,7 @@ import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
 import type { ProtocolContext } from "../../../sim/protocol/framework/protocol-model.ts";
-import type { WorldSpec } from "../../../sim/world-spec.ts";
+import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { DrawnFault } from "../site/drawn-fault.ts";
 import type { RecoveryPlan } from "../site/faults.ts";
@@ -23,6 +23,8 @@ export interface BuiltWorld
   extends Pick<NetworkPlan, "givenLinks" | "isFullyMeasured">,
     Pick<SiteNames, "statedRoles"> {
   readonly world: WorldSpec;
+  /** Its nodes with their test alarms, if those have a run of their own. */
+  readonly testedNodes?: readonly NodeSpec[] | undefined;
   /** The medium of `world`, before a protocol changes it. */
   readonly medium: Medium;
   /** Present with `lifetime: followed`. */

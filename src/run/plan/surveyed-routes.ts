@@ -3,9 +3,9 @@
 import { NO_PARENT } from "../../../sim/net/etx-tree.ts";
 import type { EquippedProtocol } from "../../../sim/protocol-world-spec.ts";
 import { World } from "../../../sim/world.ts";
-import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { testAlarmsOf } from "../../scenario/defaults/test-alarms.ts";
 import type { Settings } from "../../scenario/resolved.ts";
+import type { BuiltWorld } from "./built-world.ts";
 
 /** Whether the relay that fails, or the node with the lone alarm, depends on those routes. */
 export function needsSurvey({ routing, audience, faults = [] }: Settings): boolean {
@@ -15,8 +15,11 @@ export function needsSurvey({ routing, audience, faults = [] }: Settings): boole
 }
 
 /** Simulates until then, and returns each node's next hop; `undefined` without RPL or a test. */
-export function surveyRoutes(spec: WorldSpec, protocol: EquippedProtocol): Int32Array | undefined {
-  const tests = spec.nodes.flatMap(({ sensor }) => sensor?.tests ?? []);
+export function surveyRoutes(
+  { world: spec, testedNodes }: BuiltWorld,
+  protocol: EquippedProtocol,
+): Int32Array | undefined {
+  const tests = (testedNodes ?? spec.nodes).flatMap(({ sensor }) => sensor?.tests ?? []);
   const ofFaults = tests.filter(({ fault }) => fault !== undefined);
   const atUs = (ofFaults.length > 0 ? ofFaults : tests).reduce((us, { fromUs }) => Math.min(us, fromUs), Infinity);
   if (protocol.routes !== "rpl" || atUs === Infinity) return undefined;

@@ -52,7 +52,7 @@ export function withTestAlarms(site: TestedSite, settings: TestAlarmSettings): r
 }
 
 /** After a test, its alarm gets this long to clear, or it would hide the next one. Our choice: longer than a usual failover. */
-const CLEARING_US = 10 * 60 * US_PER_S;
+export const CLEARING_US = 10 * 60 * US_PER_S;
 
 /** A fault from the start causes no failover. The test without a fault gives way to those of faults. */
 function planTests({ nodes, disturbances }: TestedSite, { at, lasts }: TestAlarmSettings): readonly PlannedTest[] {

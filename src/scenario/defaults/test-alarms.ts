@@ -58,7 +58,9 @@ export function hasTestAlarms({ root }: Site): boolean {
 
 export function deriveTestAlarms(site: Site): void {
   const isWanted = limitsAlarmDelay(site.settings) || (namesAlarm(site.audience) && hasTestedFault(site));
-  if (!isWanted || site.audience.testAlarms === "off") return;
+  if (site.audience.testAlarms === "off" || !(isWanted || hasTestAlarms(site))) return;
+  site.fill([...PATH, "run"], "separate", "test alarms are no part of the site's traffic");
+  if (!isWanted) return;
   site.fill([...PATH, "who"], "all", "a rare alarm would meet no fault by itself");
   const meansUs = site.sensors.map(({ sensor }) => valueAt(sensor, ["episode", "lasts"])).filter(Number.isFinite);
   if (meansUs.length === 0) return;

@@ -93,7 +93,7 @@ describe("test alarms", () => {
     return build(loaded, text);
   };
   const testedIn = (scenario: object) =>
-    partOf(builtOf(scenario), "mqtt-sn").world.nodes.flatMap(({ name, sensor }) => (sensor?.tests ? name : []));
+    partOf(builtOf(scenario), "mqtt-sn").testedNodes?.flatMap(({ name, sensor }) => (sensor?.tests ? name : [])) ?? [];
 
   it.each([star.verdict, undefined])("meet a fault at every node, under the verdict %o", (verdict) => {
     expect(testedIn({ ...star, faults, verdict })).toEqual(["node-1", "node-2", "node-3", "node-4"]);
@@ -114,9 +114,37 @@ describe("test alarms", () => {
 
   it("meet the fault of a condition, although no limit concerns their delay", async () => {
     const outage = { faults: [{ who: "gateways", at: "30 min", for: "10 min" }] };
-    const verdict = { require: ["missedAlarms <= 10 %"], also: { outage } };
+    const verdict = { require: ["lifetime >= 1 d"], also: { outage } };
     const { study } = await sweep({ ...star, verdict } as never, { seeds: 2, workers: 1 });
-    expect(study.conditions![0].outcomes[0].limits).toMatchObject([{ value: 1 }]);
+    const [{ alarm }] = study.conditions![0].outcomes[0].limits!;
+    expect(alarm).toMatchObject({ isTest: true });
+    expect(alarm!.delayS).toBeGreaterThan(600);
+  });
+
+  describe.each([
+    ["is over at once", "2 s"],
+    ["outlasts the first ten minutes", "15 min"],
+  ])("at an outage that %s", (_, length) => {
+    const outcomeWith = (testAlarms: unknown) => {
+      const result = resultOf({
+        ...{ ...star, verdict: undefined, duration: "90 min", audience: { ...QUIET.audience, testAlarms } },
+        faults: [{ who: "gateways", at: "30 min", for: length }],
+      });
+      const { digest, metrics } = result.protocols["mqtt-sn"];
+      const { alarmDelayS, slowestAlarmAtS, ...others } = metrics;
+      return { delay: slowestOf(result, "mqtt-sn"), figures: { digest, ...others } };
+    };
+    const lasts = "20 min";
+
+    it("change no figure but the alarm delay, unless they share the run", () => {
+      expect(outcomeWith({ lasts }).figures).toEqual(outcomeWith("off").figures);
+      expect(outcomeWith({ lasts, run: "same" }).figures).not.toEqual(outcomeWith("off").figures);
+    });
+
+    it("have the same delay in a run of their own", () => {
+      expect(outcomeWith({ lasts }).delay).toMatchObject({ isTest: true, delayS: expect.any(Number) });
+      expect(outcomeWith({ lasts }).delay).toEqual(outcomeWith({ lasts, run: "same" }).delay);
+    });
   });
 
   it("do not count as a cost of the faults that --faults adds", () => {
@@ -126,7 +154,7 @@ describe("test alarms", () => {
 
   it("of a fault replace one without a fault that would hide them", () => {
     const audience = { ...QUIET.audience, testAlarms: { at: "25 min" } };
-    const { nodes } = partOf(builtOf({ ...star, faults, audience }), "mqtt-sn").world;
+    const nodes = partOf(builtOf({ ...star, faults, audience }), "mqtt-sn").testedNodes!;
     expect(nodes.find(({ sensor }) => sensor?.tests)!.sensor!.tests).toMatchObject([{ fault: "gateway-1 down" }]);
   });
 
@@ -160,10 +188,11 @@ describe("test alarms", () => {
     };
     const outcomes = ["a", "b", "c", "d"].map((seed) => {
       const built = builtOf({ ...grid, seed });
-      const { world, faults: drawn } = partOf(built, "mqtt-sn");
-      const parents = surveyRoutes(world, built.protocols[0].protocol)!;
+      const part = partOf(built, "mqtt-sn");
+      const { world, testedNodes, faults: drawn } = part;
+      const parents = surveyRoutes(part, built.protocols[0].protocol)!;
       const relay = world.nodes.findIndex(({ name }) => name === drawn![0].who[0]);
-      let hop = world.nodes.findIndex(({ sensor }) => sensor?.tests);
+      let hop = testedNodes!.findIndex(({ sensor }) => sensor?.tests);
       while (hop >= 0 && hop !== relay) hop = parents[hop];
       return { isBehind: hop === relay, differs: drawn![0].who[0] !== built.faults![0].who[0] };
     });

@@ -22,6 +22,8 @@ interface NetworkServer {
   readonly source: string;
   /** From the end of an uplink to RX1. The server sets it at the join. */
   readonly rx1DelayUs: number;
+  /** Whether it answers another copy of a frame that it has received, such as a confirmed one whose ACK was lost. */
+  readonly answersRepeats: boolean;
   /** The device's next settings. */
   choose(link: LinkRecord, rates: DataRates): LinkSettings;
 }
@@ -36,12 +38,15 @@ export const networkServers = {
     summary: "The Things Stack 3: 15 dB ADR margin, from the first uplink",
     source: "TheThingsNetwork/lorawan-stack v3, pkg/networkserver/mac/adr.go; config.go: DesiredRx1Delay",
     rx1DelayUs: 5 * US_PER_S,
+    answersRepeats: true,
     choose: theThingsStack,
   },
   chirpstack: {
     summary: "ChirpStack 4: 10 dB ADR margin, in steps of 3 dB",
-    source: "chirpstack/chirpstack v4, src/adr/default.rs; config.rs: installation_margin, rx1_delay",
+    source:
+      "chirpstack/chirpstack v4, src/adr/default.rs; config.rs: installation_margin, rx1_delay; uplink/data.rs: handle_retransmission_reset",
     rx1DelayUs: US_PER_S,
+    answersRepeats: false,
     choose: chirpstack,
   },
 } as const satisfies { readonly [name: string]: NetworkServer };

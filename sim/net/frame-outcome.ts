@@ -20,6 +20,7 @@ export const FRAME_OUTCOMES = [
   "gateway-busy", // a LoRaWAN gateway was transmitting as each of the device's receive windows opened; counted at the sender
   "child-lost", // a parent held the frame for a leaf that stopped polling, or changed its parent
   "poll-dropped", // a leaf's poll, or its parent's answer, found the transmit queue full; the frame waits for the next poll
+  "downlink-too-long", // a LoRaWAN downlink was too long for the data rates of the device's receive windows; counted at the sender
 ] as const;
 
 export type FrameOutcome = (typeof FRAME_OUTCOMES)[number];

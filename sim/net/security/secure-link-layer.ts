@@ -20,6 +20,10 @@ export class SecureLinkLayer implements LinkLayer {
   get mtuBytes(): number {
     return this.inner.mtuBytes - LINK_SECURITY_BYTES;
   }
+  get downlinkMtuBytes(): number | undefined {
+    const { downlinkMtuBytes } = this.inner;
+    return downlinkMtuBytes && downlinkMtuBytes - LINK_SECURITY_BYTES;
+  }
   get isInstant(): boolean {
     return this.inner.isInstant;
   }

@@ -12,12 +12,15 @@ export interface RateRange {
   readonly fastest: number;
   /** Maximum frame length including the header, by spreading factor. */
   readonly longestFrameBytes: readonly number[];
-  readonly weakestPower: number;
+  /** ADR lowers no device's power below this. */
+  readonly weakestDbm: number;
   readonly joinShares?: readonly number[] | undefined;
 }
 
 /** Transmit power step (LoRaWAN Regional Parameters 1.0.3, TXPower). */
 const POWER_STEP_DB = 2;
+/** The highest TXPower of any region (LoRaMac-node, RegionUS915.h: MIN_TX_POWER). */
+const POWER_INDEX_MAX = 14;
 
 export class AdrState {
   /** When each node whose rate was raised first used its fastest. */
@@ -27,6 +30,8 @@ export class AdrState {
   private readonly ledger: Pick<EnergyLedger, "setPowerBelowFull">;
   private readonly spreadingFactors: Uint8Array;
   private readonly powers: Uint8Array;
+  /** Per node: from its full power to the weakest. */
+  private readonly spansDb: Float64Array;
   /** Per node: spreading factor of its last frame. */
   private readonly lastFactor: Uint8Array;
   private readonly isJoining: Uint8Array;
@@ -40,9 +45,19 @@ export class AdrState {
   private readonly earlierFrames: Uint32Array;
   private readonly earlierUs: Float64Array;
 
-  /** @param factors initial spreading factors */
-  constructor(range: RateRange, factors: Uint8Array, ledger: Pick<EnergyLedger, "setPowerBelowFull">) {
-    const { slowest, fastest, weakestPower, joinShares } = range;
+  /**
+   * @param factors initial spreading factors
+   * @param fullDbm a node's power at index 0
+   */
+  constructor(
+    range: RateRange,
+    factors: Uint8Array,
+    fullDbm: (node: number) => number,
+    ledger: Pick<EnergyLedger, "setPowerBelowFull">,
+  ) {
+    const { slowest, fastest, weakestDbm, joinShares } = range;
+    this.spansDb = Float64Array.from(factors, (_, node) => Math.max(0, fullDbm(node) - weakestDbm));
+    const widestDb = this.spansDb.reduce((most, spanDb) => Math.max(most, spanDb), 0);
     this.range = range;
     this.ledger = ledger;
     this.spreadingFactors = factors.slice();
@@ -57,7 +72,7 @@ export class AdrState {
     this.earlierUs = new Float64Array(factors.length);
     this.dataRates = {
       thresholdsDb: Array.from({ length: slowest - fastest + 1 }, (_, rate) => demodulationThresholdDb(slowest - rate)),
-      weakestPower,
+      weakestPower: Math.min(POWER_INDEX_MAX, Math.ceil(widestDb / POWER_STEP_DB)),
       joinShares: joinShares?.slice(0, slowest - fastest + 1),
     };
   }
@@ -72,9 +87,9 @@ export class AdrState {
   }
 
   private set(node: number, dataRate: number, power: number, isToJoin: boolean): void {
-    const { slowest, fastest, weakestPower } = this.range;
+    const { slowest, fastest } = this.range;
     this.spreadingFactors[node] = Math.max(fastest, slowest - dataRate);
-    this.powers[node] = Math.min(weakestPower, power);
+    this.powers[node] = power;
     this.isJoining[node] = isToJoin ? 1 : 0;
     if (!isToJoin) this.commandedRates[node] = Math.max(this.commandedRates[node], dataRate);
   }
@@ -118,7 +133,7 @@ export class AdrState {
 
   /** Transmit power reduction. */
   powerReductionDb(node: number): number {
-    return this.powers[node] * POWER_STEP_DB;
+    return Math.min(this.powers[node] * POWER_STEP_DB, this.spansDb[node]);
   }
 
   /** Transmit power as a fraction of the maximum. */

@@ -229,7 +229,8 @@ export class LoraAir {
     this.rows = rows;
     this.frameErrorKeys = options.frameErrorKeys;
     this.receivers = new LoraReceivers(nodes, kernel, options.modulation.spreadingFactor);
-    this.maxLinks = longestRow(rows);
+    const downlinks = (node: number) => (options.isDevice?.[node] === 0 ? rows.end[node] - rows.start[node] : 0);
+    this.maxLinks = rows.split.reduce((most, _, node) => Math.max(most, downlinks(node)), longestRow(rows));
     this.powers = new LinkPowers(rows);
     this.interference = new Interference(this.powers, options.capture, this.maxLinks);
     this.transmitting = new Array<LoraTransmission | undefined>(nodes).fill(undefined);
@@ -332,7 +333,7 @@ export class LoraAir {
   private lock(tx: LoraTransmission): void {
     const { receivers, reportNodes, reportOutcomes } = this;
     const { mode, lockCount, epoch } = receivers;
-    const { receiver, power, start, split, noise, fading } = this.rows;
+    const { receiver, power, start, split, end, noise, fading } = this.rows;
     const { demodulators } = this.options;
     const { transmitter, to, spreadingFactor, links, epochs, powers, startUs } = tx;
     const noiseRatio = this.noiseFactor(tx);
@@ -340,7 +341,9 @@ export class LoraAir {
     const rangeSnr = this.halfSuccessSnr[spreadingFactor] * noiseRatio;
     let locked = 0;
     let reportCount = 0;
-    for (let link = start[transmitter]; link < split[transmitter]; link++) {
+    // A downlink can be stronger than its row assumes, and reach devices at which the row has only interference.
+    const last = tx.isDownlink ? end[transmitter] : split[transmitter];
+    for (let link = start[transmitter]; link < last; link++) {
       const node = receiver[link];
       if (!this.canHear(node, tx)) continue;
       const isFree = mode[node] === MODE.listening && lockCount[node] < demodulators[node] && this.isTuned(node, tx);

@@ -4,24 +4,16 @@
  * MinRxSymbols and SystemMaxRxError).
  */
 
+import type { FirstWindow, SecondWindow } from "./regions.ts";
+
 /** LoRaWAN downlink parameters. */
 export interface DownlinkConfig {
   /** `A`: devices listen only in RX1 and RX2. `C`: always, with RX2 parameters. */
   readonly deviceClass: "A" | "C";
-  /** RX1 bandwidth; the spreading factor is that of the uplink. */
-  readonly firstBandwidthHz: number;
-  /** RX1 frequency by uplink channel. Default: the uplink's. */
-  readonly firstHz?: readonly number[] | undefined;
   /** Channels that a device uses before joining. Default: all. */
   readonly joinChannels?: number;
-  readonly second: {
-    readonly frequencyHz: number;
-    readonly spreadingFactor: number;
-    readonly bandwidthHz: number;
-    readonly band: number;
-    /** RX2 spreading factor after joining, for network servers that change it. */
-    readonly joinedFactors?: { readonly [server: string]: number };
-  };
+  readonly first: FirstWindow;
+  readonly second: SecondWindow & { readonly band: number };
 }
 
 const MIN_RX_SYMBOLS = 6;

@@ -92,9 +92,8 @@ export function resolveLoraConfig(settings: Settings): LoraConfig {
       ? undefined
       : {
           deviceClass: settings.listening === "always-on" ? "C" : "A",
-          firstBandwidthHz: region.rx1BandwidthHz,
-          firstHz: region.rx1Hz,
           joinChannels: region.joinChannels,
+          first: region.firstWindow,
           second: { ...rx2, band: distinct.indexOf(rx2Band) },
         },
     gatewayDemodulators: isMesh ? 1 : GATEWAY_DEMODULATORS,

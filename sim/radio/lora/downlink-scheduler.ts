@@ -14,7 +14,7 @@ import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 export type Uplink = Pick<LoraTxParameters, "spreadingFactor" | "channel"> & { readonly device: number };
 
 /** Why a gateway cannot send as a window opens. */
-export type Refusal = "gateway-busy" | "duty-cycle";
+export type Refusal = "gateway-busy" | "duty-cycle" | "downlink-too-long";
 
 /** A gateway's queue for one device, and that device's last uplink. */
 interface DownlinkQueue {
@@ -33,8 +33,8 @@ interface DownlinkQueue {
   isScheduled: boolean;
   /** Whether this uplink gets a downlink even if no frame waits. */
   needsAnswer: boolean;
-  /** Whether the duty cycle alone has cost one of this uplink's windows. Without the limit, the frame would have been sent. */
-  wasLimited: boolean;
+  /** Why this uplink's RX1 could not be used. */
+  rx1Refusal?: Refusal | undefined;
 }
 
 export interface DownlinkSchedulerOptions {
@@ -113,7 +113,7 @@ export class DownlinkScheduler {
     queue.quality = this.parts.quality(gateway, transmitter);
     queue.isScheduled = false;
     queue.needsAnswer = needsAnswer;
-    queue.wasLimited = false;
+    queue.rx1Refusal = undefined;
     this.schedule(queue);
   }
 
@@ -146,7 +146,7 @@ export class DownlinkScheduler {
   }
 
   private onWindow(queue: DownlinkQueue, window: number): void {
-    const { kernel, dropsIfMissed, answer, drop, windows } = this.parts;
+    const { kernel, answer, drop, windows } = this.parts;
     const { gateway, waiting } = queue;
     const isDue = queue.uplinkEndUs + queue.delaysUs[window] === kernel.nowUs;
     if ((waiting.length === 0 && !queue.needsAnswer) || !isDue) return;
@@ -156,11 +156,24 @@ export class DownlinkScheduler {
       return;
     }
     const refusal = answer(gateway, waiting.at(0), queue, rx2Factor);
-    queue.wasLimited ||= refusal === "duty-cycle";
     if (refusal === undefined) waiting.shift();
-    else if (window + 1 < queue.delaysUs.length) this.scheduleWindow(queue, window + 1);
-    else if (dropsIfMissed()) drop(gateway, waiting.shift()!, queue.wasLimited ? "duty-cycle" : refusal);
-    else queue.isScheduled = false;
+    else if (window === 0) {
+      queue.rx1Refusal = refusal;
+      this.scheduleWindow(queue, 1);
+    } else this.onRx2Refused(queue, refusal);
+  }
+
+  private onRx2Refused(queue: DownlinkQueue, refusal: Refusal): void {
+    const { dropsIfMissed, drop } = this.parts;
+    const { gateway, waiting, rx1Refusal } = queue;
+    if (refusal === "downlink-too-long" && rx1Refusal === refusal) {
+      // The server discards it, and goes on to the next (ChirpStack 4, downlink/data.rs: `get_next_device_queue_item`).
+      drop(gateway, waiting.shift()!, refusal);
+      this.onWindow(queue, 1);
+    } else if (dropsIfMissed()) {
+      // Without the duty cycle, a frame that it cost either window would have been sent.
+      drop(gateway, waiting.shift()!, refusal === "duty-cycle" ? refusal : (rx1Refusal ?? refusal));
+    } else queue.isScheduled = false;
   }
 
   /** Whether a gateway with a better link answers the same uplink. */
@@ -184,7 +197,7 @@ export class DownlinkScheduler {
         channel: 0,
         quality: 0,
       };
-      queue = { gateway, device, waiting: [], ...noUplink, isScheduled: false, needsAnswer: false, wasLimited: false };
+      queue = { gateway, device, waiting: [], ...noUplink, isScheduled: false, needsAnswer: false };
       byGateway.set(gateway, queue);
     }
     return queue;

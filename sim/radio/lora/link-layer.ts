@@ -19,9 +19,10 @@ import { AdrState } from "./adaptive-data-rate.ts";
 import { LoraAir, type LoraAirListener } from "./air.ts";
 import { DeviceSession } from "./device-session.ts";
 import { DownlinkScheduler, type Refusal, type Uplink } from "./downlink-scheduler.ts";
+import { firstDownlink, longestDownlinkBytes, secondDownlink } from "./downlinks.ts";
 import { ACKNOWLEDGEMENT_BYTES, LoraMac, type LoraMacListener } from "./mac.ts";
 import { loraNeighbours, reportedSnrDb } from "./reachability.ts";
-import { frequencyHzOf, ReceiveWindows, RX2_CHANNEL, rx1Channel, tuneAll } from "./receive-windows.ts";
+import { frequencyHzOf, ReceiveWindows, tuneAll } from "./receive-windows.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
 import { type LoraTransmission, type LoraTxParameters, transmissionUs } from "./transmission.ts";
@@ -43,36 +44,11 @@ function txParameters(
   bytes: number,
 ): LoraTxParameters {
   const { downlink, isDevice, spreadingFactors, modulation } = spec;
-  if (downlink !== undefined && isDevice?.[node] === 0) {
-    const { spreadingFactor, bandwidthHz } = downlink.second;
-    return { spreadingFactor, bandwidthHz, channel: RX2_CHANNEL, isDownlink: true };
-  }
+  if (downlink !== undefined && isDevice?.[node] === 0) return secondDownlink(spec).sending;
   const { bandwidthHz } = modulation;
   if (adr === undefined) return { spreadingFactor: spreadingFactors[node], bandwidthHz, channel, isDownlink: false };
   const spreadingFactor = adr.factorFor(node, bytes);
   return { spreadingFactor, bandwidthHz, channel, isDownlink: false, strength: adr.powerFraction(node) };
-}
-
-/**
- * Parameters, band and airtime of a downlink in a receive window.
- * @param rx2Factor the RX2 spreading factor; `undefined` for RX1
- */
-function downlinkParameters(
-  { downlink, modulation, channels }: LoraSpec,
-  uplink: Pick<LoraTxParameters, "spreadingFactor" | "channel">,
-  rx2Factor: number | undefined,
-  bytes: number,
-): { readonly sending: LoraTxParameters; readonly band: number; readonly durationUs: number } {
-  const { firstBandwidthHz: rx1BandwidthHz, second: rx2 } = downlink!;
-  const isRx1 = rx2Factor === undefined;
-  const sending = {
-    spreadingFactor: rx2Factor ?? uplink.spreadingFactor,
-    bandwidthHz: isRx1 ? rx1BandwidthHz : rx2.bandwidthHz,
-    channel: isRx1 ? rx1Channel(downlink!, modulation, uplink.channel) : RX2_CHANNEL,
-    isDownlink: true,
-  };
-  const { band } = isRx1 ? channels[uplink.channel] : rx2;
-  return { sending, band, durationUs: transmissionUs(modulation, sending, bytes) };
 }
 
 export class LoraLinkLayer
@@ -82,6 +58,8 @@ export class LoraLinkLayer
   isDriven = false;
   private readonly air: LoraAir;
   private readonly mac: LoraMac;
+  /** LoRaWAN only. Includes the header. */
+  private readonly longestDownlinkBytes: number | undefined;
   private readonly delaysUs: ReceiveDelays[];
   /** Class A only: receive windows and the gateways' downlink queues. */
   private readonly windows: ReceiveWindows | undefined;
@@ -97,6 +75,8 @@ export class LoraLinkLayer
   /** Per node: the sender and start of the last frame received, whose strength the chip reports. */
   private readonly heardFrom: Int32Array;
   private readonly heardUs: Float64Array;
+  /** The same frame's strength if it was a downlink, and otherwise 1. */
+  private readonly heardBoost: Float64Array;
   /** Per node: the parameters of its latest frame. */
   private readonly sent: LoraTxParameters[];
   /** Per node: whether its protocol has turned the radio off. */
@@ -109,6 +89,7 @@ export class LoraLinkLayer
     this.framePending = new Uint8Array(spec.rows.nodes);
     this.heardFrom = new Int32Array(spec.rows.nodes).fill(-1);
     this.heardUs = new Float64Array(spec.rows.nodes);
+    this.heardBoost = new Float64Array(spec.rows.nodes);
     this.sent = new Array(spec.rows.nodes);
     this.isResting = new Uint8Array(spec.rows.nodes);
     this.air = new LoraAir(
@@ -121,7 +102,9 @@ export class LoraLinkLayer
       this,
     );
     tuneAll(this.air.receivers, spec);
-    if (spec.rateRange !== undefined) this.adr = new AdrState(spec.rateRange, spec.spreadingFactors, parts.ledger);
+    const fullDbm = (node: number) => spec.rows.ownPowersDbm?.get(node) ?? spec.transmitPowerDbm;
+    this.adr = spec.rateRange && new AdrState(spec.rateRange, spec.spreadingFactors, fullDbm, parts.ledger);
+    this.longestDownlinkBytes = spec.downlink && longestDownlinkBytes(spec);
     this.mac = new LoraMac(
       {
         kernel,
@@ -164,6 +147,10 @@ export class LoraLinkLayer
     return this.spec.longestFrameBytes - this.headerBytes;
   }
 
+  get downlinkMtuBytes(): number | undefined {
+    return this.longestDownlinkBytes && this.longestDownlinkBytes - this.headerBytes;
+  }
+
   private get headerBytes(): number {
     return this.isDriven ? 0 : this.spec.headerBytes;
   }
@@ -200,10 +187,10 @@ export class LoraLinkLayer
     return full && { rssiDbm: full.rssiDbm + toDecibel(strength), snrDb: full.snrDb + toDecibel(snrFactor) };
   }
 
-  /** The fade of the last frame that a node received, if it came from this sender; otherwise 1. */
+  /** What the fade and a gateway's power added to the last frame that a node received, if it came from this sender; otherwise 1. */
   private lastGain(node: number, from: Address): number {
-    const { fading } = this.spec.rows;
-    return fading === undefined || this.heardFrom[node] !== from ? 1 : fading.gain(from, node, this.heardUs[node]);
+    if (this.heardFrom[node] !== from) return 1;
+    return this.heardBoost[node] * (this.spec.rows.fading?.gain(from, node, this.heardUs[node]) ?? 1);
   }
 
   lorawan(node: number): LorawanRadio | undefined {
@@ -307,8 +294,14 @@ export class LoraLinkLayer
   }
 
   prepare(index: number): number {
+    const isDownlink = this.spec.isDevice?.[this.mac.pool.at(index).sender] === 0;
+    return this.addCommands(index, (isDownlink ? this.downlinkMtuBytes : undefined) ?? this.mtuBytes);
+  }
+
+  /** Adds the session's MAC commands, if there is room for them. Returns the frame's length. */
+  private addCommands(index: number, mtuBytes: number): number {
     const { sender, to, frame, retriesLeft } = this.mac.pool.at(index);
-    const spareBytes = this.mtuBytes - frame.length;
+    const spareBytes = mtuBytes - frame.length;
     const isRepeat = retriesLeft < 0;
     if (!isRepeat)
       this.commands[index] =
@@ -351,6 +344,7 @@ export class LoraLinkLayer
   arrived(receiver: number, tx: LoraTransmission): void {
     this.heardFrom[receiver] = tx.transmitter;
     this.heardUs[receiver] = tx.startUs;
+    this.heardBoost[receiver] = tx.isDownlink ? tx.strength : 1;
     const uplinkSession = this.sessionOf(tx.transmitter);
     if (uplinkSession !== undefined) {
       const signalToNoiseDb = this.signalToNoiseDb(receiver, tx.transmitter)!;
@@ -474,9 +468,13 @@ export class LoraLinkLayer
   ): Refusal | undefined {
     const { mac, air } = this;
     const gateway = this.gatewayNear(uplink.device, sender);
+    const { sending, band, longestFrameBytes } =
+      rx2Factor === undefined ? firstDownlink(this.spec, uplink) : secondDownlink(this.spec, rx2Factor);
+    const mtuBytes = longestFrameBytes - this.headerBytes;
+    if (queued !== undefined && mac.pool.at(queued).frame.length > mtuBytes) return "downlink-too-long";
     const index = queued ?? mac.pool.allocate(sender, uplink.device, NO_BYTES, OWN_TOKEN, 0);
-    const bytes = this.prepare(index) + this.headerBytes;
-    const { sending, band, durationUs } = downlinkParameters(this.spec, uplink, rx2Factor, bytes);
+    const bytes = this.addCommands(index, mtuBytes) + this.headerBytes;
+    const durationUs = transmissionUs(this.spec.modulation, sending, bytes);
     const isBusy = air.receivers.mode[gateway] === MODE.transmitting;
     if (!isBusy && mac.reserveAirtime(gateway, band, durationUs)) {
       // A protocol that builds its own frames has its own header.

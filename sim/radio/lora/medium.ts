@@ -8,6 +8,7 @@ import { radioMediumBase } from "../../net/air/power-rows.ts";
 import type { Medium, SlowRadio } from "../../net/medium.ts";
 import { airtimeUs } from "./airtime.ts";
 import { captureRules } from "./capture.ts";
+import { downlinkDbm } from "./downlinks.ts";
 import { LoraLinkLayer } from "./link-layer.ts";
 import { loraReachability } from "./reachability.ts";
 import { OBSERVATION_US } from "./regions.ts";
@@ -62,14 +63,15 @@ function formatSpreadingFactors({ spreadingFactors }: LoraSpec): string {
   return used.length === 1 ? `${used[0]}` : `${used[0]} to ${used[used.length - 1]}`;
 }
 
-function describeListening({ downlink }: LoraSpec): string[] {
+function describeListening(spec: LoraSpec): string[] {
+  const { downlink } = spec;
   const shown = "energy and lifetime are shown with and without idle listening.";
   if (downlink === undefined) return [`Receivers are always on; ${shown}`];
   return [
     downlink.deviceClass === "A"
       ? `Devices sleep except for two short receive windows after each transmission (class A); ${shown}`
       : `Devices are always on (class C); ${shown}`,
-    "LoRaWAN devices receive only from gateways and do not relay.",
+    `LoRaWAN devices do not relay. They receive only from gateways, which send at ${downlinkDbm(spec, downlink.first)} dBm in RX1 and ${downlinkDbm(spec, downlink.second)} dBm in RX2.`,
   ];
 }
 

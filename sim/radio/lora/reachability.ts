@@ -23,9 +23,10 @@ export function loraReachability(spec: LoraSpec): Reachability {
 
 /** A node's bidirectional neighbours, ascending. */
 export function loraNeighbours(spec: LoraSpec, node: number): number[] {
-  const { start, split, receiver, usesWeakLinks } = spec.rows;
+  const { start, split, end, receiver, usesWeakLinks } = spec.rows;
   const neighbours: number[] = [];
-  for (let link = start[node]; link < split[node]; link++) {
+  const isGateway = spec.isDevice?.[node] === 0;
+  for (let link = start[node]; link < (isGateway ? end : split)[node]; link++) {
     const other = receiver[link];
     const least = usesWeakLinks?.[node] || usesWeakLinks?.[other] ? MIN_WEAK_PRR : MIN_LINK_SUCCESS;
     if (
@@ -34,11 +35,13 @@ export function loraNeighbours(spec: LoraSpec, node: number): number[] {
     )
       neighbours.push(other);
   }
-  return neighbours;
+  return isGateway ? neighbours.sort((a, b) => a - b) : neighbours;
 }
 
 function successWithoutInterference(spec: LoraSpec, from: number, to: number): number {
-  const { rows } = spec;
+  const { rows, isDevice } = spec;
+  // A LoRaWAN gateway has powers of its own, so the uplink decides whether a device is in range.
+  if (isDevice?.[from] === 0 && isDevice[to] === 1) return successWithoutInterference(spec, to, from);
   const link = findLink(rows, from, to);
   const spreadingFactor = commonFactor(spec, from, to);
   if (link < 0 || spreadingFactor === undefined) return 0;

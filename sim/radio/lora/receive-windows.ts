@@ -12,16 +12,22 @@ import type { LoraTransmission, LoraTxParameters } from "./transmission.ts";
 export const RX2_CHANNEL = 64;
 const RX1_CHANNEL_BASE = 65;
 
-/** The RX1 channel for an uplink channel. */
-export function rx1Channel(plan: DownlinkConfig, { bandwidthHz }: Modulation, channel: number): number {
-  return plan.firstBandwidthHz === bandwidthHz ? channel : RX1_CHANNEL_BASE + channel;
+export type Tuning = Pick<LoraTxParameters, "spreadingFactor" | "channel">;
+
+/** The spreading factor and channel of RX1 after an uplink. */
+export function rx1Tuning({ first }: DownlinkConfig, { bandwidthHz }: Modulation, uplink: Tuning): Tuning {
+  const isAsWide = first.bandwidthHz === bandwidthHz;
+  return {
+    spreadingFactor: (isAsWide ? first.factorAfterWide : undefined) ?? uplink.spreadingFactor,
+    channel: isAsWide && first.frequenciesHz === undefined ? uplink.channel : RX1_CHANNEL_BASE + uplink.channel,
+  };
 }
 
 /** The centre frequency of a transmission's channel. */
 export function frequencyHzOf({ channels, downlink }: LoraSpec, { channel, isDownlink }: LoraTxParameters): number {
   if (channel === RX2_CHANNEL) return downlink!.second.frequencyHz;
   const uplink = channel % RX1_CHANNEL_BASE;
-  return (isDownlink ? downlink!.firstHz?.[uplink] : undefined) ?? channels[uplink].frequencyHz;
+  return (isDownlink ? downlink!.first.frequenciesHz?.[uplink] : undefined) ?? channels[uplink].frequencyHz;
 }
 
 /** Sets all nodes' initial tuning; class C devices listen with RX2 parameters. */
@@ -103,13 +109,15 @@ export class ReceiveWindows {
     return this.parts.delaysUs[node];
   }
 
-  onUplinkEnded({ transmitter, spreadingFactor, channel, endUs }: LoraTransmission): void {
+  onUplinkEnded(uplink: LoraTransmission): void {
     const { receivers, plan, modulation } = this.parts;
+    const { transmitter, endUs } = uplink;
+    const { spreadingFactor, channel } = rx1Tuning(plan, modulation, uplink);
     this.serial[transmitter]++;
     this.sentUs[transmitter] = endUs;
     this.hasReceived[transmitter] = 0;
     receivers.spreadingFactor[transmitter] = spreadingFactor;
-    receivers.channel[transmitter] = rx1Channel(plan, modulation, channel);
+    receivers.channel[transmitter] = channel;
     this.scheduleWindow(transmitter, RX1);
   }
 
@@ -132,7 +140,7 @@ export class ReceiveWindows {
     const { plan, receivers, modulation } = this.parts;
     const isRx1 = window === RX1;
     const spreadingFactor = isRx1 ? receivers.spreadingFactor[node] : this.rx2Factors[node];
-    const bandwidthHz = isRx1 ? plan.firstBandwidthHz : plan.second.bandwidthHz;
+    const { bandwidthHz } = isRx1 ? plan.first : plan.second;
     return receiveWindow(symbolUs({ ...modulation, spreadingFactor, bandwidthHz }));
   }
 

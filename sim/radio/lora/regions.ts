@@ -14,6 +14,33 @@ export interface SubBand {
   readonly maxDbm: number;
 }
 
+/** How gateways send in one of LoRaWAN's receive windows. */
+export interface DownlinkWindow {
+  readonly bandwidthHz: number;
+  /**
+   * ChirpStack 4.20, lrwn/src/region: `get_downlink_tx_power_eirp`, less the 2 dB by which a device's 14 dBm is 16 dBm EIRP in Europe.
+   */
+  readonly powerDbm: number;
+  /** Maximum application payload, by spreading factor (LoRaMac-node, RegionEU868.h and RegionUS915.h: `MaxPayloadOfDatarate`). */
+  readonly payloadBytes: { readonly [spreadingFactor: number]: number };
+}
+
+/** RX1, which has the uplink's spreading factor. */
+export interface FirstWindow extends DownlinkWindow {
+  /** By uplink channel (LoRaMac-node, RegionUS915.h: FIRST_RX1_CHANNEL, STEPWIDTH_RX1_CHANNEL). Default: the uplink's. */
+  readonly frequenciesHz?: readonly number[];
+  /** The spreading factor that answers an uplink of 500 kHz (LoRaMac-node, RegionUS915.h: DatarateOffsetsUS915, from DR4 to DR13). */
+  readonly factorAfterWide?: number;
+}
+
+/** RX2. */
+export interface SecondWindow extends DownlinkWindow {
+  readonly frequencyHz: number;
+  readonly spreadingFactor: number;
+  /** The spreading factor after joining, for network servers that change it. */
+  readonly joinedFactors?: { readonly [server: string]: number };
+}
+
 export interface Region {
   readonly summary: string;
   readonly source: string;
@@ -30,20 +57,13 @@ export interface Region {
    * configured with the network's eight; unconfigured ones would try 64.
    */
   readonly joinChannels: number;
-  /** The weakest TXPower, in steps of 2 dB below the strongest (LoRaMac-node, RegionEU868.h and RegionUS915.h: MIN_TX_POWER). */
-  readonly weakestPower: number;
-  /** RX1 bandwidth. */
-  readonly rx1BandwidthHz: number;
-  /** RX1 frequency by uplink channel (LoRaMac-node, RegionUS915.h: FIRST_RX1_CHANNEL, STEPWIDTH_RX1_CHANNEL). Default: the uplink's. */
-  readonly rx1Hz?: readonly number[];
-  /** RX2 parameters. */
-  readonly secondWindow: {
-    readonly frequencyHz: number;
-    readonly spreadingFactor: number;
-    readonly bandwidthHz: number;
-    /** RX2 spreading factor after joining, for network servers that change it. */
-    readonly joinedFactors?: { readonly [server: string]: number };
-  };
+  /**
+   * The least power that ADR commands. TXPower counts down from the region's maximum, in steps of 2 dB (LoRaMac-node, RegionCommon.c:
+   * `RegionCommonComputeTxPower`; RegionEU868.h and RegionUS915.h: MIN_TX_POWER).
+   */
+  readonly weakestDbm: number;
+  readonly firstWindow: FirstWindow;
+  readonly secondWindow: SecondWindow;
   /**
    * Join requests out of 20 sent at each data rate (Lora-net/SWL2001 v4.8.0, region_eu_868_defs.h: JOIN_DR_DISTRIBUTION_EU_868). Default:
    * all at the slowest. In the United States half of them use a 500 kHz channel, which is not modelled.
@@ -57,6 +77,9 @@ const MHZ = 1e6;
 
 /** Observation period of the duty cycle (ERC Recommendation 70-03). */
 export const OBSERVATION_US = 3_600_000_000;
+
+const EU868_DOWNLINK_BYTES = { 7: 242, 8: 242, 9: 115, 10: 51, 11: 51, 12: 51 } as const;
+const US915_DOWNLINK_BYTES = { 7: 242, 8: 242, 9: 242, 10: 242, 11: 129, 12: 53 } as const;
 
 export const regions = {
   eu868: {
@@ -74,12 +97,14 @@ export const regions = {
     ],
     lorawanHz: [868.1, 868.3, 868.5, 867.1, 867.3, 867.5, 867.7, 867.9].map((megahertz) => megahertz * MHZ),
     joinChannels: 3,
-    weakestPower: 7,
-    rx1BandwidthHz: 125_000,
+    weakestDbm: 0,
+    firstWindow: { bandwidthHz: 125_000, powerDbm: 14, payloadBytes: EU868_DOWNLINK_BYTES },
     secondWindow: {
       frequencyHz: 869.525 * MHZ,
       spreadingFactor: 12,
       bandwidthHz: 125_000,
+      powerDbm: 27,
+      payloadBytes: EU868_DOWNLINK_BYTES,
       // TheThingsNetwork/lorawan-frequency-plans, frequency-plans.yml: EU_863_870_TTN, which it recommends.
       joinedFactors: { "the-things-stack": 9 },
     },
@@ -93,10 +118,21 @@ export const regions = {
     dwellUs: 400_000,
     lorawanHz: [903.9, 904.1, 904.3, 904.5, 904.7, 904.9, 905.1, 905.3].map((megahertz) => megahertz * MHZ),
     joinChannels: 8,
-    weakestPower: 14,
-    rx1BandwidthHz: 500_000,
-    rx1Hz: Array.from({ length: 8 }, (_, channel) => 923_300_000 + channel * 600_000),
-    secondWindow: { frequencyHz: 923.3 * MHZ, spreadingFactor: 12, bandwidthHz: 500_000 },
+    weakestDbm: 2,
+    firstWindow: {
+      frequenciesHz: Array.from({ length: 8 }, (_, channel) => 923_300_000 + channel * 600_000),
+      factorAfterWide: 7,
+      bandwidthHz: 500_000,
+      powerDbm: 19,
+      payloadBytes: US915_DOWNLINK_BYTES,
+    },
+    secondWindow: {
+      frequencyHz: 923.3 * MHZ,
+      spreadingFactor: 12,
+      bandwidthHz: 500_000,
+      powerDbm: 19,
+      payloadBytes: US915_DOWNLINK_BYTES,
+    },
     meshHz: 906.875 * MHZ,
   },
 } as const satisfies { readonly [name: string]: Region };

@@ -10,7 +10,7 @@ export interface LoraTxParameters {
   readonly channel: number;
   /** LoRaWAN downlinks use inverted chirps, so gateways do not receive each other, nor do devices. */
   readonly isDownlink: boolean;
-  /** Fraction of full transmit power. Default: 1. */
+  /** Transmit power, relative to that of the rows. Only a LoRaWAN gateway's exceeds 1. Default: 1. */
   readonly strength?: number;
   /** If set, frames interfere where their spectra overlap, rather than where their channels are equal. */
   readonly frequencyKhz?: number;

@@ -73,6 +73,7 @@ const LOSS_REASONS: { readonly [outcome: string]: (from: string, to: string) => 
   "gateway-busy": (from) => `${from} was transmitting in both receive windows`,
   "child-lost": (from) => `${from} held it for a leaf that stopped polling or changed its parent`,
   "poll-dropped": (from) => `${from} had no room for a poll or its answer`,
+  "downlink-too-long": (from) => `${from} could not fit it into either receive window`,
   "switch-full": (_, to) => `the switch had no room left for ${to}`,
 };
 /** This outcome means that the sender gave up; it gives no cause for the loss. */

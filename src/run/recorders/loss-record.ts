@@ -27,7 +27,7 @@ const SYNONYMS = {
   "not-routed": ["no-parent", "not-joined"],
   "not-synchronised": [],
   "no-subscriber": [],
-  "too-long": [],
+  "too-long": ["downlink-too-long"],
   "not-reassembled": [],
   "not-aligned": [],
   "unknown-space": [],

@@ -36,7 +36,7 @@ export const LORAWAN_PARAMETERS = describe({
   }),
   networkServer: choice(Object.keys(networkServers) as NetworkServerName[], {
     default: DEFAULT_NETWORK_SERVER,
-    doc: "Network server whose ADR sets data rate, power and NbTrans if `radio.adaptive` is on. The margin is 15 dB in The Things Stack 3 and 10 dB in ChirpStack 4. In Europe, RX2 downlinks to sleeping devices use SF9 and SF12 respectively. RX1 opens 5 s and 1 s after an uplink.",
+    doc: "Network server whose ADR sets data rate, power and NbTrans if `radio.adaptive` is on. The margin is 15 dB in The Things Stack 3 and 10 dB in ChirpStack 4. In Europe, RX2 downlinks to sleeping devices use SF9 and SF12 respectively. RX1 opens 5 s and 1 s after an uplink. ChirpStack discards a repeated frame, so a lost ACK costs all remaining `transmissions`.",
     source: "own choice: the stricter one",
   }),
   joins: flag({

@@ -5,6 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../sim/energy/ledger.ts";
 import { receiveWindow } from "../../../../sim/radio/lora/class-a-timing.ts";
+import { regions } from "../../../../sim/radio/lora/regions.ts";
 import type { LoraSpec } from "../../../../sim/radio/lora/spec.ts";
 import { World } from "../../../../sim/world.ts";
 import { FAST, loraWorld } from "../../../support/lora-worlds.ts";
@@ -18,8 +19,8 @@ const LORAWAN: Partial<LoraSpec> = {
   demodulators: Uint8Array.of(8, 1),
   downlink: {
     deviceClass: "A",
-    firstBandwidthHz: 125_000,
-    second: { spreadingFactor: 12, bandwidthHz: 125_000, band: 0 },
+    first: regions.eu868.firstWindow,
+    second: { ...regions.eu868.secondWindow, joinedFactors: {}, band: 0 },
   },
 };
 
@@ -37,6 +38,7 @@ interface Scene {
 /** The device's downlink arrival times, in s after the end of its last uplink, and its total listening time. */
 function answers({ changes = {}, uplinksS, answerAfterS, queuesAtStart = false, answerBytes = 10 }: Scene) {
   const arrivalsS: number[] = [];
+  const outcomes: string[] = [];
   let sentS = 0;
   const protocol = toyProtocol((host) => ({
     start: () => {
@@ -59,9 +61,11 @@ function answers({ changes = {}, uplinksS, answerAfterS, queuesAtStart = false, 
   const world = new World(
     loraWorld(2, () => 10, { ...LORAWAN, ...changes }),
     protocol,
+    [{ frameOutcome: (_receiver, _transmitter, _, outcome) => outcomes.push(outcome) }],
   );
   world.run();
   return {
+    outcomes,
     arrivalsS: arrivalsS.map((s) => Number(s.toFixed(3))),
     listenedUs: world.ledger.residency(1, POWER_STATE.listen, 60_000_000),
   };
@@ -93,9 +97,25 @@ describe("a class A device", () => {
       shares: [0.01, 1],
       downlink: { ...LORAWAN.downlink!, second: { ...LORAWAN.downlink!.second, band: 1 } },
     };
-    // 154 ms at SF7, after which the band is closed for 15 s, and 3,613 ms at SF12.
-    const { arrivalsS } = answers({ uplinksS: [1, 10], answerAfterS: 0, answerBytes: 80, changes });
-    expect(arrivalsS).toEqual([5.154, 9.613]);
+    // 98 ms at SF7, after which the band is closed for over 9 s, and 2,302 ms at SF12.
+    const { arrivalsS } = answers({ uplinksS: [1, 10], answerAfterS: 0, answerBytes: 40, changes });
+    expect(arrivalsS).toEqual([5.098, 8.302]);
+  });
+
+  it("receives a reply that is too long for RX2 in the next RX1", () => {
+    expect(answers({ uplinksS: [1], answerAfterS: 5.5, answerBytes: 80 }).arrivalsS).toEqual([]);
+    expect(answers({ uplinksS: [1, 10], answerAfterS: 5.5, answerBytes: 80 }).arrivalsS).toEqual([5.154]);
+  });
+
+  it("receives a reply that is too long for its data rate in RX2, or else not at all", () => {
+    // ADR starts at SF12, where both windows carry 51 B.
+    const rateRange = { slowest: 12, fastest: 7, longestFrameBytes: [], weakestDbm: 0 };
+    const scene = { uplinksS: [1], answerAfterS: 0, answerBytes: 80 };
+    expect(answers({ ...scene, changes: { rateRange } }).outcomes).toContain("downlink-too-long");
+    const downlink = { ...LORAWAN.downlink!, second: { ...regions.eu868.secondWindow, band: 0 } };
+    const atSf9 = answers({ ...scene, changes: { rateRange, downlink } });
+    expect(atSf9.outcomes).toEqual(["received", "received"]);
+    expect(atSf9.arrivalsS).toEqual([expect.closeTo(6.5, 0)]);
   });
 });
 

@@ -40,6 +40,7 @@ const OUTCOME_CATEGORIES: { readonly [outcome in FrameOutcome]: OutcomeKind } = 
   "gateway-busy": "not sent",
   "child-lost": "given up",
   "poll-dropped": "not sent",
+  "downlink-too-long": "not sent",
 };
 
 /** A node's most recently reported beat and period. */

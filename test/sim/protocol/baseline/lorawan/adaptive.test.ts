@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import { lorawan } from "../../../../../sim/protocol/baseline/lorawan/lorawan.ts";
+import { regions } from "../../../../../sim/radio/lora/regions.ts";
 import type { LoraSpec } from "../../../../../sim/radio/lora/spec.ts";
 import { World } from "../../../../../sim/world.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
@@ -20,10 +21,10 @@ const LORAWAN: Partial<LoraSpec> = {
   demodulators: Uint8Array.of(8, 1),
   downlink: {
     deviceClass: "A",
-    firstBandwidthHz: 125_000,
-    second: { spreadingFactor: 12, bandwidthHz: 125_000, band: 0 },
+    first: regions.eu868.firstWindow,
+    second: { ...regions.eu868.secondWindow, joinedFactors: {}, band: 0 },
   },
-  rateRange: { slowest: 12, fastest: 7, longestFrameBytes: [], weakestPower: 7, joinShares: [1, 2, 3, 4, 4, 6] },
+  rateRange: { slowest: 12, fastest: 7, longestFrameBytes: [], weakestDbm: 0, joinShares: [1, 2, 3, 4, 4, 6] },
 };
 
 /**

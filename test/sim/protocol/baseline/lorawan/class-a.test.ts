@@ -75,20 +75,34 @@ describe("a confirmed uplink", () => {
   });
 
   it("is retransmitted after 3 to 5 s under ChirpStack until it is acknowledged, and delivered once", () => {
-    // The two draws give the shortest and the longest pause; the first two acknowledgements are lost.
+    // The two draws give the shortest and the longest pause; the first two uplinks are lost.
     const network = networkOf(
       { confirmed: true, transmissions: 8, networkServer: "chirpstack" },
       { draws: [0, 0.999] },
     );
     let lost = 0;
-    network.carries = (from) => from !== 0 || ++lost > 2;
+    network.carries = (from) => from === 0 || ++lost > 2;
     network.sample(1, 7);
     network.settle();
     expect(delivered(network)).toEqual(["node-1 7"]);
     const uplinksUs = network.sentUs[1];
     const pausesS = uplinksUs.slice(1).map((atUs, i) => Number(((atUs - uplinksUs[i]) / S).toFixed(1)));
     expect(pausesS).toEqual([3, 5]);
-    expect(network.hosts[0].notes).toEqual(["duplicate", "duplicate"]);
+  });
+
+  it.each([
+    ["the-things-stack", 2, 0],
+    ["chirpstack", 8, 1],
+  ])("whose first ACK is lost takes %s %i transmissions", (networkServer, transmissions, givenUp) => {
+    const network = networkOf({ confirmed: true, transmissions: 8, networkServer });
+    let lost = 0;
+    network.carries = (from) => from !== 0 || ++lost > 1;
+    network.sample(1, 7);
+    network.settle();
+    expect(delivered(network)).toEqual(["node-1 7"]);
+    expect(network.transmissionsOf(1)).toBe(transmissions);
+    expect(network.hosts[0].count("duplicate")).toBe(transmissions - 1);
+    expect(network.hosts[1].count("given-up")).toBe(givenUp);
   });
 
   it("is not retransmitted by default, and does not block the next uplink", () => {

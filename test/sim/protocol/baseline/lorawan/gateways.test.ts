@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../../../../models/board/catalogue.ts";
 import { createBernoulli } from "../../../../../models/link/loss-catalogue.ts";
 import { lorawan } from "../../../../../sim/protocol/baseline/lorawan/lorawan.ts";
+import { regions } from "../../../../../sim/radio/lora/regions.ts";
 import { World } from "../../../../../sim/world.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { loraWorld } from "../../../../support/lora-worlds.ts";
@@ -25,8 +26,8 @@ function worldSpec({ loss }) {
     demodulators: Uint8Array.of(8, 1, 8, 1, 8),
     downlink: {
       deviceClass: "A",
-      firstBandwidthHz: 125_000,
-      second: { spreadingFactor: 12, bandwidthHz: 125_000, band: 0 },
+      first: regions.eu868.firstWindow,
+      second: { ...regions.eu868.secondWindow, joinedFactors: {}, band: 0 },
     },
     loss: createBernoulli(loss),
   });

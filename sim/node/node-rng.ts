@@ -5,12 +5,15 @@ import type { WorldSpec } from "../world-spec.ts";
 
 export class NodeRng {
   private readonly nodeKeys: RngKeyArray;
+  private seed: string;
   private key: RngKey;
+  private ruleDraws: NodeRng | undefined;
   /** Draws made per node; allocated on first use. */
   private counts = new Uint32Array(0);
 
   constructor(nodeKeys: RngKeyArray, seed: string) {
     this.nodeKeys = nodeKeys;
+    this.seed = seed;
     this.key = streamKey(seed, "node");
   }
 
@@ -20,8 +23,16 @@ export class NodeRng {
     return uniform(deriveKeyFrom(this.key, this.nodeKeys.at(node)), this.counts[node]++);
   }
 
+  /** The streams of users' rules, whose draws must not shift those of the protocol around them. */
+  get forRules(): NodeRng {
+    this.ruleDraws ??= new NodeRng(this.nodeKeys, `${this.seed}/rules`);
+    return this.ruleDraws;
+  }
+
   /** Switches to another seed for all later draws. */
   reseed(seed: string): void {
+    this.seed = seed;
+    this.ruleDraws?.reseed(`${seed}/rules`);
     this.key = streamKey(seed, "node");
   }
 }

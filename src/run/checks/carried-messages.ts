@@ -2,7 +2,7 @@
 
 import { isSymbolic, type SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import { builtInCatalogues } from "../../scenario/built-in-catalogues.ts";
-import { profileOf } from "../../scenario/protocol-profile.ts";
+import { isResonance, profileOf } from "../../scenario/protocol-profile.ts";
 import { SetupError } from "../base/setup-error.ts";
 import type { ProtocolEntry } from "../plan/built-protocol.ts";
 import type { BuiltWorld } from "../plan/built-world.ts";
@@ -42,12 +42,13 @@ function checkCarriesTraffic(name: string, entry: ProtocolEntry): void {
   if (isCapable && filter === undefined) return;
   const capable = Object.entries(protocols).flatMap(([kind, model]) => (model.carriesTraffic ? [kind] : []));
   const doesNothing = protocols[entry.kind].needsNoSensor === true;
+  const gossip = isResonance(entry.kind) ? "; send-all with route: flood has the same gossip" : "";
   throw new SetupError(
     ["protocols", name, ...(isCapable ? [filter!] : [])],
     isCapable
       ? "a filter for readings, but generated traffic has none"
       : `${entry.kind}, which ${doesNothing ? "makes its own traffic" : "selects the readings that it sends"}, with a traffic generator`,
     isCapable ? "no filter" : `a protocol that sends every message: ${capable.join(", ")}, or one of your own`,
-    doesNothing ? "remove traffic" : "to compare filters, use a sensor instead of traffic",
+    doesNothing ? "remove traffic" : `to compare filters, use a sensor instead of traffic${gossip}`,
   );
 }

@@ -140,6 +140,12 @@ export class Processors {
     return this.kindSampleUs[this.lines[(node << LINE_BITS) + KIND]];
   }
 
+  /** The charge that the processor or the accelerator draws for one sample, C. */
+  sampleC(node: number): number {
+    const { durationUs, activeA } = this.kindOf(node).sample;
+    return (durationUs * activeA) / US_PER_S;
+  }
+
   /** Processing time behind a message published now, µs: its sample plus any job just finished. */
   encodingUs(node: number): number {
     return this.sampleUs(node) + (this.finishedJob?.durationUs ?? 0);

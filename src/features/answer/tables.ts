@@ -201,7 +201,8 @@ export function metricTable(
 const LARGE_SHARE = 0.1;
 const LONG_S = 0.001;
 
-function isEncodingCostly({ acceleratorShare, encodingWakeUpS, encodingComputeS, latencyS }: Measures): boolean {
+function isEncodingCostly({ acceleratorShare, encodingWakeUpS, encodingComputeS, ...run }: Measures): boolean {
+  const latencyS = run.updateLatencyS ?? run.latencyS;
   const workS = (encodingWakeUpS ?? 0) + (encodingComputeS ?? 0);
   return (acceleratorShare ?? 0) >= LARGE_SHARE || workS >= Math.max(LONG_S, LARGE_SHARE * (latencyS?.mean ?? 0));
 }
@@ -245,7 +246,7 @@ export function explainingTables(context: ComparisonContext, decision: Decision)
     "networkLatencyS.mean",
     "acceleratorShare",
   ];
-  const stagesCaption = "Mean latency by stage, heartbeats included, and the accelerator's share of the energy";
+  const stagesCaption = "Mean latency by stage, and the accelerator's share of the energy";
   const energy = hasEnergy ? ["lifeDays.median", "lifeAtWorstDays.firstDead", "energyWithoutIdleListeningJ"] : [];
   const more = [
     ...energy,

@@ -115,10 +115,11 @@ export class RunRecord implements Recorder {
   private readonly isHeartbeat = new NumberColumn();
   /** The node that has announced its next message as a heartbeat, or {@link NONE}. */
   private heartbeatSender = NONE;
-  /** Latency before and after publication, and the former's totals by stage. */
+  /** Of each delivered update, the latency before its publication; and that latency's totals by stage. */
   readonly encodingLatencyS = new NumberColumn();
-  readonly networkLatencyS = new NumberColumn();
   readonly stagesUs = { wakeUp: 0, compute: 0, load: 0, queueing: 0 };
+  /** The part of each `latencyS` after the publication. */
+  readonly networkLatencyS = new NumberColumn();
   readonly hops = new NumberColumn();
   /** Per quantised hidden state received. */
   readonly roundingError = new NumberColumn();
@@ -456,9 +457,10 @@ export class RunRecord implements Recorder {
 
   private splitLatency(message: number, deliveredUs: number): void {
     const publishedUs = this.publishedUs.at(message);
+    this.networkLatencyS.push((deliveredUs - publishedUs) / US_PER_S);
+    if (this.isHeartbeat.at(message) === 1) return;
     const encodingUs = publishedUs - this.sinceUs.at(message);
     this.encodingLatencyS.push(encodingUs / US_PER_S);
-    this.networkLatencyS.push((deliveredUs - publishedUs) / US_PER_S);
     this.stagesUs.wakeUp += this.wakeUs.at(message);
     this.stagesUs.compute += this.workUs.at(message) - this.wakeUs.at(message);
     this.stagesUs.load += this.loadUs.at(message);
@@ -523,6 +525,11 @@ export class RunRecord implements Recorder {
   /** The latencies without the heartbeats'. */
   updateLatencyS(): Quantiles | null {
     return computeQuantiles(this.ofUpdates(this.latencyS));
+  }
+
+  /** The network's part of the updates' latencies, or of the heartbeats' if no update arrived. */
+  updateNetworkLatencyS(): Quantiles | null {
+    return computeQuantiles(this.ofUpdates(this.networkLatencyS)) ?? this.networkLatencyS.quantiles();
   }
 
   /** Of values parallel to `latencyS`, those that belong to updates. */

@@ -6,6 +6,7 @@ import {
   diagnose,
   uncodedDiagnostics,
 } from "../../../models/base/diagnostics/diagnostic.ts";
+import { withEncodingTime } from "../../run/store/encoding-time.ts";
 import { inferStep, type StoredEncoder } from "../../run/store/filter-step.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { mergeOccurrences, warningTexts } from "../diagnostics.ts";
@@ -29,7 +30,10 @@ interface TextWarnings {
 export function upgradeStudy(stored: Study, store: SweepStore): Study {
   const { settingWarnings = [], ...study }: Study & TextWarnings = stored;
   const { arms, flip, added, conditions, gridConditions } = study;
-  const upgradeArms = (some: readonly Arm[]): readonly Arm[] => some.map((arm) => withFilterSteps(arm, store));
+  const upgradeArms = (some: readonly Arm[]): readonly Arm[] =>
+    some.map((arm) =>
+      withFilterSteps({ ...arm, worlds: arm.worlds.map((run) => run && withEncodingTime(run)) }, store),
+    );
   const diagnostics = [...readTextWarnings(study, store), ...uncodedDiagnostics(settingWarnings), ...study.diagnostics];
   return {
     ...study,

@@ -246,10 +246,10 @@ export function latencyPartsChart(result: RunResult): Chart | undefined {
     partTitle: "stage",
     parts: stages.map(([name]) => name),
     range: COLOUR_RANGE.parts,
-    valueTitle: "raw mean latency",
+    valueTitle: "mean latency",
     unit: "s",
     description:
-      "Mean latency by stage, heartbeats included: at the source, on its accelerator or processor, and then in the network, with medium access and relays.",
+      "Mean latency by stage: at the source, on its accelerator or processor, and then in the network, with medium access and relays.",
   });
   return chart && { ...chart, isTrivial: visible.length < 2 };
 }

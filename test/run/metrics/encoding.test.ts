@@ -6,6 +6,7 @@ import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { run } from "../../../src/run/run.ts";
+import { withEncodingTime } from "../../../src/run/store/encoding-time.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const FIELD = `title: accelerators
@@ -19,18 +20,53 @@ protocols: { mqtt: , resonance: { threshold: 0.1 } }
 const plain = runText(FIELD);
 const tellme = runText(FIELD, ["nodes.accelerator=tellme"]);
 
+describe("one encoding", () => {
+  it("takes the time and the energy that the accelerator is billed for", () => {
+    const { encodingS, encodingJ, samples, energyByStateJ } = tellme.protocols.resonance.metrics;
+    expect(encodingS).toBeCloseTo(0.5, 3);
+    expect(encodingJ).toBeCloseTo(4.8 * encodingS, 6);
+    expect((samples * encodingJ) / energyByStateJ.cpu).toBeCloseTo(1, 1);
+  });
+
+  it("takes the board's energy without an accelerator", () => {
+    const { encodingJ, samples, energyByStateJ } = plain.protocols.resonance.metrics;
+    expect((samples * encodingJ) / energyByStateJ.cpu).toBeCloseTo(1, 2);
+  });
+
+  it("is derived for a stored result, whose stages count the heartbeats", () => {
+    const stored = { encodingWakeUpS: 1, encodingComputeS: 2, latencyS: { count: 8 }, updateLatencyS: { count: 2 } };
+    expect(withEncodingTime(stored).encodingS).toBe(12);
+    expect(withEncodingTime({ ...stored, encodingS: 3 }).encodingS).toBe(3);
+  });
+});
+
 describe("the components of latency", () => {
   it("sum to the total, and include TeLLMe's wake-up", () => {
     for (const { metrics } of [plain, tellme].flatMap(({ protocols }) => Object.values(protocols))) {
-      const { latencyS, networkLatencyS, encodingLatencyS, encodingWakeUpS, encodingComputeS, encodingQueueingS } =
-        metrics;
-      expect(encodingLatencyS!.mean + networkLatencyS!.mean).toBeCloseTo(latencyS!.mean, 9);
+      const {
+        updateLatencyS,
+        networkLatencyS,
+        encodingLatencyS,
+        encodingWakeUpS,
+        encodingComputeS,
+        encodingQueueingS,
+      } = metrics;
+      expect(encodingLatencyS!.mean + networkLatencyS!.mean).toBeCloseTo(updateLatencyS!.mean, 9);
       expect(encodingWakeUpS! + encodingComputeS! + encodingQueueingS!).toBeCloseTo(encodingLatencyS!.mean, 9);
     }
     expect(tellme.protocols.resonance.metrics).toMatchObject({ encodingWakeUpS: 0.5, encodingQueueingS: 0 });
     expect(tellme.protocols.mqtt.metrics.encodingWakeUpS).toBe(0);
     expect(plain.protocols.resonance.metrics.encodingWakeUpS).toBe(0);
     expect(plain.protocols.resonance.metrics.encodingComputeS).toBeGreaterThan(0);
+  });
+
+  it("leave out the heartbeats, which encode nothing", () => {
+    const set = ["nodes.accelerator=tellme", "protocols={ resonance: { threshold: 0.5, heartbeat: 1 min } }"];
+    const { metrics } = runText(FIELD, set).protocols.resonance;
+    expect(metrics.keepAlives).toBeGreaterThan(metrics.updates);
+    expect(metrics.encodingWakeUpS).toBe(0.5);
+    expect(metrics.encodingLatencyS.p50).toBeCloseTo(metrics.encodingS, 5);
+    expect(metrics.encodingLatencyS.mean + metrics.networkLatencyS.mean).toBeCloseTo(metrics.updateLatencyS.mean, 9);
   });
 
   it("count the wait for a batch as queueing", () => {

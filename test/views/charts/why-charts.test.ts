@@ -40,7 +40,7 @@ it("the stages add up to the mean latency", () => {
   const [{ data }] = Reflect.get(latencyPartsChart(result)!.spec, "layer");
   for (const [name, { metrics }] of Object.entries(result.protocols)) {
     const sumS = data.values.filter(({ protocol }) => protocol === name).reduce((sum, { value }) => sum + value, 0);
-    expect(sumS / metrics.latencyS!.mean).toBeCloseTo(1, 2);
+    expect(sumS / metrics.updateLatencyS!.mean).toBeCloseTo(1, 2);
   }
 });
 

@@ -4,7 +4,9 @@ import type { CodeTable } from "../../models/base/diagnostics/definition.ts";
 import { CODE_TABLES } from "../../models/base/diagnostics/diagnostic.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS } from "../../src/features/trace/trace-schema.ts";
 import { METRICS } from "../../src/run/metrics/catalogue.ts";
-import { describeMetric, METRIC_ENTRIES, MISSED_ALARMS } from "../../src/run/metrics/registry.ts";
+import { DERIVED_METRICS } from "../../src/run/metrics/derived-metrics.ts";
+import { PART_HEADINGS } from "../../src/run/metrics/headings.ts";
+import { METRIC_ENTRIES } from "../../src/run/metrics/registry.ts";
 import { TABLES } from "../../src/run/tables/table-schemas.ts";
 import type { Objection } from "../../src/study/versus/objection.ts";
 import { read } from "../../src/tools/project.ts";
@@ -100,31 +102,37 @@ const MEMBERS: { readonly [type: string]: string } = {
   timeQuantiles: ".T",
 };
 
+function namesOf(metric: string, label: string): string {
+  const others = METRIC_ENTRIES.flatMap(({ path, aliases }) =>
+    path.split(".")[0] === metric ? [...aliases, PART_HEADINGS[path] ?? []].flat() : [],
+  );
+  return [...new Set([label, ...others])].join(", ");
+}
+
 function metricBlocks(): readonly string[] {
   return [
     "# Metrics",
-    "`--json` and `results` use the paths; `--metric`, `--by`, `--at` and `expect` also accept the labels and aliases. The table defines the stored fields; PDR, latency and the times until an event [are read differently](measurement.md#metrics-and-stored-fields).",
+    "`--json` and `results` use the paths; `--metric`, `--by`, `--at`, `show`, `verdict` and `expect` also accept the labels, the aliases and the headings of tables. The table defines the stored fields; PDR, latency and the times until an event [are read differently](measurement.md#metrics-and-stored-fields).",
     "`Q` is `count`, `mean`, `p50`, `p90`, `p99` or `max`, by nearest rank. `T` is the same weighted by time, without `count`. `R` is `Q` or `min`.",
     'A label names a component with a prefix or suffix: "p99 latency", "median node lifetime", "link bytes". Alone, it is the median, or the first node\'s lifetime. Case, spaces and hyphens do not matter. A share is a fraction in JSON and CSV, and per cent in tables.',
+    "They also accept a quotient of two metrics, such as `energy / deliveries`. It is taken seed by seed, and is infinite in a seed whose divisor alone is 0. Its unit follows from theirs, as in `energy / bytes < 50 uJ/B` or `messages / airtime > 20/s`.",
     table(
       ["Metric", "Label and aliases", "Unit", "Better", "Definition"],
       [
         ...Object.entries(METRICS).map(([name, { type, label, unit = "", isShare, better = "", doc }]) => [
           code(name + (MEMBERS[type] ?? "")),
-          [label, ...METRIC_ENTRIES.flatMap(({ path, aliases }) => (path.split(".")[0] === name ? aliases : []))].join(
-            ", ",
-          ),
+          namesOf(name, label),
           isShare ? "share" : unit,
           better,
           doc,
         ]),
-        [
-          code(MISSED_ALARMS),
-          describeMetric(MISSED_ALARMS).label,
-          "share",
-          "less",
-          "`missedEvents` or `unheardEvents` / `events`, pooled over the seeds; not stored",
-        ],
+        ...Array.from(DERIVED_METRICS, ([name, { label, unit, better = "", doc }]) => [
+          code(name),
+          namesOf(name, label),
+          unit,
+          better,
+          `${doc}; not stored`,
+        ]),
       ],
     ),
   ];

@@ -80,6 +80,8 @@ const DECLARED = "src/run/metrics/declared/";
 /** What those declarations may import to compute their values. */
 const ARITHMETIC = ["models/base/units.ts", "models/base/sums.ts"];
 const METRICS = [
+  "src/run/metrics/headings.ts",
+  "src/run/metrics/quotient-unit.ts",
   "src/run/metrics/catalogue.ts",
   "src/run/metrics/metric-columns.ts",
   "src/run/metrics/metric-value.ts",

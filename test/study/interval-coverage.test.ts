@@ -4,6 +4,7 @@
  */
 import seedrandom from "seedrandom";
 import { describe, expect, it } from "vitest";
+import { DERIVED_METRICS } from "../../src/run/metrics/derived-metrics.ts";
 import { METRIC_ENTRIES } from "../../src/run/metrics/registry.ts";
 import { wilsonInterval } from "../../src/run/statistics/wilson-interval.ts";
 import { estimateMetric, estimateRatio, meanEstimate } from "../../src/study/estimate.ts";
@@ -94,6 +95,34 @@ describe("the interval of a counted share", () => {
     expect(coverage(0.997, interval)).toBeGreaterThanOrEqual(0.93);
   });
 
+  describe("with 499 subscribers", () => {
+    const floodRun = (pdr) => ({ transmissions: 30, expectedDeliveries: 30 * 499, deliveryRatio: pdr });
+
+    it("follows the seeds' spread", () => {
+      const shares = [0.0159, 0.0171, 0.0178, 0.0184, 0.0196];
+      const { low, high } = intervalOf("deliveryRatio", (seed) => floodRun(shares[seed]));
+      expect(low).toBeGreaterThan(0.015);
+      expect(high).toBeLessThan(0.021);
+    });
+
+    // The share of the messages that nobody gets, and of the subscribers that get any other.
+    it.each([
+      [0, 0.018],
+      [0.005, 0.998],
+      [0.3, 0.9],
+      [0.9, 0.95],
+    ])("covers floods of which %f die out, and the others reach %f", (dying, reach) => {
+      const interval = ({ binomial }) =>
+        intervalOf("deliveryRatio", () => floodRun(binomial(10 * 30 - 10 * binomial(30, dying), reach) / 300));
+      expect(coverage((1 - dying) * reach, interval, { studies: 300 })).toBeGreaterThanOrEqual(0.92);
+    });
+
+    it("has no higher lower end with losses than without", () => {
+      const lowAt = (pdr) => intervalOf("deliveryRatio", () => floodRun(pdr)).low;
+      expect(lowAt(0.998)).toBeLessThan(lowAt(1));
+    });
+  });
+
   it("is the Wilson interval if all 300 messages are delivered", () => {
     const interval = intervalOf("deliveryRatio", () => countedRun("deliveryRatio", 60));
     expect(interval.low).toBeCloseTo(300 / (300 + 1.96 ** 2), 6);
@@ -124,7 +153,9 @@ describe("the interval of a counted share", () => {
 });
 
 describe("the interval of any share", () => {
-  const shares = METRIC_ENTRIES.filter(({ unit, path }) => unit === "share" && !/\.|missedAlarms/.test(path));
+  const shares = METRIC_ENTRIES.filter(
+    ({ unit, path }) => unit === "share" && !path.includes(".") && !DERIVED_METRICS.has(path),
+  );
 
   it.each(shares.map(({ path }) => path))("covers a continuous %s, and stays within 0 and 1", (metric) => {
     const interval = ({ normal }) => intervalOf(metric, () => countedRun(metric, 60 * (0.4 + 0.05 * normal())));

@@ -14,7 +14,7 @@ import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { unreachedRemark } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../answer/index.ts";
-import { facetNameParts, findFacetAxes, PlotError } from "./layout.ts";
+import { facetNameParts, figureName, findFacetAxes, PlotError } from "./layout.ts";
 import { ESTIMATE_COLUMNS, estimateCells, unitCell } from "./metrics-csv.ts";
 import {
   axisPaths,
@@ -100,7 +100,7 @@ export function buildCurvePlot(study: Study, metric: string, by: string, facets:
   const facetNames = facets.length === 0 ? [] : facetNameParts(facetAxes);
   return {
     study,
-    name: [metric, "by", by, ...facetNames].join("-").replace(/[^\w.-]/g, "_"),
+    name: figureName([metric, "by", by, ...facetNames]),
     x: column(by, "x"),
     y: column(metric, "y"),
     settings: [...new Set(curves.flatMap(({ setting }) => (setting ? settingText(setting) : [])))],

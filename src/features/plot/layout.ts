@@ -1,7 +1,8 @@
 /** Assigns swept parameters to the x axis, panels and lines of a plot. */
 
 import { shellCommand } from "../../../models/base/shell-command.ts";
-import { readMetricValue } from "../../run/expect/parse-expectation.ts";
+import { readMetricValue } from "../../run/expect/parse-amount.ts";
+import { operandsOf } from "../../run/metrics/metric-columns.ts";
 import { describeMetric, findMetric, isRecorded, metricParts, suggestMetric } from "../../run/metrics/registry.ts";
 import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
@@ -62,6 +63,14 @@ export function findFacetAxes(axes: readonly SweptAxis[], facets: readonly strin
   return [...new Set(paths.map((path) => findAxis(axes, "--facet", path)))];
 }
 
+/** Joins the parts of a figure's file name, which may be paths of metrics and settings. */
+export function figureName(parts: readonly string[]): string {
+  return parts
+    .flatMap((part) => operandsOf(part).join("-per-"))
+    .join("-")
+    .replace(/[^\w.-]/g, "_");
+}
+
 /** The part of a figure's name that lists its facets. */
 export function facetNameParts(panels: readonly SweptAxis[]): readonly string[] {
   return ["facet", ...(panels.length === 0 ? [NO_FACET] : panels.map(({ paths }) => paths[0]))];
@@ -79,7 +88,7 @@ export function resolveMetric(metric: string, flag = "--metric"): string {
     parts.length > 0
       ? `choose one of ${parts.join(", ")}.`
       : (suggestMetric(metric) ??
-        "use a heading of the table, such as pdr or lifetime, or a numeric column of `resonance results`, such as latencyS.p99.");
+        "use a heading of the table, such as pdr or lifetime, a numeric column of `resonance results`, such as latencyS.p99, or a quotient of two, such as energy/deliveries.");
   throw new PlotError(`${flag} ${metric} is not a metric: ${hint}`);
 }
 

@@ -204,6 +204,11 @@ export interface StoredCounts {
   readonly confusion?: MetricValueTypes["counts"] | null;
 }
 
+/** `share` is the unit of fractions of a whole, and "" that of counts and plain numbers. */
+export type SimpleUnit = NonNullable<MetricDescription["unit"]> | "W" | "share" | "";
+/** A quotient may have a compound unit, such as "J/B". */
+export type MetricUnit = SimpleUnit | `${string}/${string}`;
+
 /** A metric's metadata, without its computation. */
 export interface MetricDescription {
   readonly type: keyof MetricValueTypes;
@@ -237,6 +242,8 @@ export interface MetricDescription {
   readonly waitingNodes?: (run: StoredCounts, done: number) => number;
   /** For a counted share: its independent trials in one run. Such a share is often 0 or 1 in every seed, without being certain. */
   readonly trials?: (run: StoredCounts) => number;
+  /** Where a trial has several outcomes, such as a message with many subscribers: their number in one run. */
+  readonly outcomes?: (run: StoredCounts) => number;
   /** The same figure for the node where it is highest. An upper limit holds for that one too. */
   readonly atWorst?: string;
   /** Rows in the results table; default: none. */

@@ -1,9 +1,10 @@
 /** How an expectation reads its metric from a result. */
 
+import type { MetricUnit } from "../base/metric-types.ts";
 import { METRICS } from "../metrics/catalogue.ts";
 import { isNeverProjected, metricColumn, splitGroupPath } from "../metrics/metric-columns.ts";
 import { worstPathOf } from "../metrics/metric-value.ts";
-import { type MetricEntry, type MetricUnit, MISSED_ALARMS } from "../metrics/registry.ts";
+import { type MetricEntry, MISSED_ALARMS } from "../metrics/registry.ts";
 
 /** A numeric metric of a result. */
 export interface NamedMetric {
@@ -31,7 +32,8 @@ export function expectedMetric({ path, unit }: MetricEntry): NamedMetric {
   if (ofWorstNode !== undefined) return { paths: [path], unit, atWorst: ofWorstNode };
   // The worst case is a projection.
   if (isNeverProjected(path)) return { paths: [path], unit };
-  const { metric } = metricColumn(path)!;
+  const metric = metricColumn(path)?.metric;
+  if (metric === undefined) return { paths: [path], unit };
   if (splitGroupPath(path)?.column.metric === "lifeDays")
     return { paths: [path], unit, atWorst: path.replace(/lifeDays(?=\.\w+$)/, "lifeAtWorstDays") };
   const part = path.split(".")[1];

@@ -1,10 +1,13 @@
 /** The one reader of a run's metrics. It applies their declarations, so that every output gives a metric the same value. */
 
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
-import type { StoredCounts } from "../base/metric-types.ts";
-import { absenceOf, declarationOf, metricColumn, RAW, splitGroupPath } from "./metric-columns.ts";
-import { countRunMisses } from "./miss-count.ts";
-import { ALARM_DELAY, MESSAGES_SAVED, MISSED_ALARMS } from "./registry.ts";
+import type { SimpleUnit, StoredCounts } from "../base/metric-types.ts";
+import { DERIVED_METRICS } from "./derived-metrics.ts";
+import { absenceOf, declarationOf, metricColumn, RAW, splitGroupPath, splitQuotient } from "./metric-columns.ts";
+import { divideUnits } from "./quotient-unit.ts";
+import { ALARM_DELAY, describeMetric } from "./registry.ts";
+
+export { CROWDED_OUT } from "./derived-metrics.ts";
 
 type Fields = { readonly [name: string]: unknown };
 type Reader = (run: object) => number | undefined;
@@ -25,9 +28,10 @@ export function metricReader(path: string): Reader {
   return readers.get(path, () => createReader(path));
 }
 
-/** The number of independent trials behind a counted share in a run that has its value. */
-export function countTrials(run: object, path: string): number {
-  return Math.max(1, declarationOf(path)!.trials!(valueAt(run, locate(path).owner) as StoredCounts));
+/** The number of independent trials, or of their outcomes, behind a counted share in a run that has its value. */
+export function countTrials(run: object, path: string, counted: "trials" | "outcomes" = "trials"): number {
+  const declared = declarationOf(path)!;
+  return Math.max(1, (declared[counted] ?? declared.trials!)(valueAt(run, locate(path).owner) as StoredCounts));
 }
 
 /**
@@ -48,6 +52,8 @@ export function worstPathOf(path: string): string | undefined {
 
 /** The top-level fields of a result that are needed to read a path, and to limit it. */
 export function fieldsRead(path: string): readonly string[] {
+  const inputs = splitQuotient(path) ?? DERIVED_METRICS.get(path)?.inputs;
+  if (inputs !== undefined) return inputs.flatMap(fieldsRead);
   const { owner, field } = locate(path);
   const { answeredBy = [], awaitedIf = [], needs } = declarationOf(path) ?? {};
   if (owner.length > 0) return [owner[0]];
@@ -80,25 +86,22 @@ function valueAt(root: unknown, steps: readonly string[]): unknown {
 const toNumber = (value: unknown): number | undefined =>
   typeof value === "number" && !Number.isNaN(value) ? value : undefined;
 
-function missedShare(run: object): number | undefined {
-  const misses = countRunMisses(run);
-  return misses === null ? undefined : misses.missed / misses.total;
-}
-
-/** A message that is crowded out at its source is both in `updates` and in `droppedAtSource`. */
-export const CROWDED_OUT = "facts.crowded-out";
-
-/** A message that a full queue dropped is lost, and not saved. */
-function savedShare(run: object): number | undefined {
-  const paths = ["samples", "updates", "droppedAtSource", CROWDED_OUT];
-  const [samples, updates, dropped = 0, crowdedOut = 0] = paths.map((path) => metricValue(run, path));
-  if (!samples || updates === undefined) return undefined;
-  return Math.max(0, samples - updates - Math.max(0, dropped - crowdedOut)) / samples;
+/** A cost that bought nothing is infinite, since leaving that run out would flatter the estimate. */
+function createQuotientReader(sides: readonly string[]): Reader {
+  const [readTop, readBottom] = sides.map(metricReader);
+  const [top, bottom] = sides.map((side) => describeMetric(side).unit as SimpleUnit);
+  const { factor } = divideUnits(top, bottom);
+  return (run) => toNumber((factor * (readTop(run) ?? Number.NaN)) / (readBottom(run) ?? Number.NaN));
 }
 
 function createReader(path: string): Reader {
-  if (path === MESSAGES_SAVED) return savedShare;
-  if (path === MISSED_ALARMS) return missedShare;
+  const sides = splitQuotient(path);
+  if (sides !== undefined) return createQuotientReader(sides);
+  const derived = DERIVED_METRICS.get(path);
+  if (derived !== undefined) {
+    const inputs = derived.inputs.map(metricReader);
+    return (run) => derived.derive(inputs.map((read) => read(run)));
+  }
   const { owner, field, parts } = locate(path);
   const steps = [...owner, field, ...parts];
   if (path.startsWith(RAW) || metricColumn(path) === undefined) return (run) => toNumber(valueAt(run, steps));

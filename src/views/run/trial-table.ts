@@ -2,6 +2,7 @@
 
 import { type Answer, type Cell, createAnswer, type Row, type Table } from "../../../reports/answer/answer.ts";
 import { cellText } from "../../../reports/answer/cell-text.ts";
+import { DENOMINATOR_HEADINGS } from "../../run/metrics/headings.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import type { ProtocolTrials, RunResult } from "../../run/result/result.ts";
 import { compareStudy } from "../../study/comparison.ts";
@@ -17,10 +18,6 @@ import { chooseColumns, type SummaryColumn, summaryColumn, toHead, workloadMetri
 type TrialRow = ProtocolTrials["rows"][number];
 
 /** The denominators of the PDR and of the missed alarms, which a change may alter. */
-const DENOMINATOR_TITLES: { readonly [metric: string]: string | undefined } = {
-  settledDeliveries: "deliveries due",
-  events: "alarms due",
-};
 const MISSED_MARK = "†";
 const OBJECTION_MARK = "!";
 const LIFETIME_MARK = "↓";
@@ -55,7 +52,7 @@ function trialTable(decision: Decision, { protocol, goals, rows, otherSeed }: Pr
   const printed = (arm: Arm): string =>
     cellsOf(arm)
       .map((cell, i) => cellText(cell, "full", columns[i].isCount))
-      .filter((_, i) => !(columns[i].metric in DENOMINATOR_TITLES))
+      .filter((_, i) => !(columns[i].metric in DENOMINATOR_HEADINGS))
       .join("\n");
   const { same = [], moved = [] } = Object.groupBy(finished, ({ arm }) =>
     printed(arm) === printed(written) ? "same" : "moved",
@@ -117,7 +114,7 @@ function trialColumns(decision: Decision, goals: readonly string[], arms: readon
       const column = summaryColumn(study, arms, quantity);
       // A figure keeps the unit that it has in the run's summary.
       const { unit, perBase } = summary.find(({ metric }) => metric === quantity.metric) ?? column;
-      return { ...column, unit, perBase, title: DENOMINATOR_TITLES[quantity.metric] ?? column.title };
+      return { ...column, unit, perBase, title: DENOMINATOR_HEADINGS[quantity.metric] ?? column.title };
     });
 }
 

@@ -170,6 +170,7 @@ describe("the names of metrics", () => {
       "": "1",
       B: "1 B",
       A: "1 uA",
+      W: "1 uW",
       J: "1 J",
       s: "1 s",
       d: "1 d",

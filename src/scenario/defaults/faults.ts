@@ -5,11 +5,22 @@ import { isSettings, sectionOf } from "../shape.ts";
 import type { Site } from "./site.ts";
 import { hasTestAlarms } from "./test-alarms.ts";
 
-type Faults = readonly { readonly kind?: unknown; readonly who?: unknown }[] | undefined;
+type Faults = readonly { readonly kind?: unknown; readonly who?: unknown; readonly from?: unknown }[] | undefined;
+
+/** The faults that can keep a node from receiving. Any share counts, so that a sweep of it changes no other setting. */
+const CUTTING_KINDS: readonly unknown[] = ["down", "added", "jammed", "partition", "corrupted"];
 
 /** Whether a fault can stop a gateway while another one remains. */
 export function stopsSpareGateway(site: Site, faults: Faults = site.settings.faults): boolean {
   return site.settings.nodes.gateways! > 1 && stoppedBy(faults).some((who) => mayNameGateway(site, who));
+}
+
+/** Whether a fault can keep messages from a gateway while another one remains. */
+export function cutsOffSpareGateway(site: Site): boolean {
+  const faults: Faults = site.settings.faults ?? [];
+  const cuts = faults.filter(({ kind = "down" }) => CUTTING_KINDS.includes(kind));
+  const ends = cuts.flatMap(({ who, from }) => [who, from]);
+  return site.settings.nodes.gateways! > 1 && ends.some((who) => mayNameGateway(site, who));
 }
 
 /** Whether a fault can stop a node through which others reach a gateway. */

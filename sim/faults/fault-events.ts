@@ -2,6 +2,7 @@
 
 import type { FaultKind } from "../host.ts";
 import type { NodePower } from "../node/node-power.ts";
+import type { WakeSchedules } from "../node/wake-schedules.ts";
 import { NO_ROW, NOBODY, type Trace } from "../trace/trace.ts";
 import { isPowerFault, type WorldFault } from "./fault.ts";
 
@@ -17,6 +18,7 @@ export interface FaultEvent {
 
 export interface FaultEventContext {
   readonly power: NodePower;
+  readonly wakeSchedules: WakeSchedules;
   readonly effectiveFaults: Set<WorldFault>;
   /** Called when nodes join the network. */
   readonly joined: () => void;
@@ -24,8 +26,8 @@ export interface FaultEventContext {
 }
 
 /**
- * Returns the events to schedule: power and join faults. Other faults are polled by the components that they affect, and get events only in
- * a traced run.
+ * Returns the events to schedule: power and join faults, and changes of a clock's rate. Other faults are polled by the components that they
+ * affect, and get events only in a traced run.
  */
 export function buildFaultEvents(
   faults: readonly WorldFault[],
@@ -34,7 +36,7 @@ export function buildFaultEvents(
   return faults.flatMap((fault) => {
     const start = { atUs: fault.atUs, fault, isOver: fault.kind === "up" };
     if (isPowerFault(fault) || fault.kind === "join") return [start];
-    if (!isTraced) return [];
+    if (!isTraced && !changesClockRate(fault)) return [];
     const hasEnd = fault.kind !== "uptime-wrap" && fault.untilUs !== Number.POSITIVE_INFINITY;
     return hasEnd ? [start, { atUs: fault.untilUs, fault, isOver: true }] : [start];
   });
@@ -44,7 +46,7 @@ export function buildFaultEvents(
 export function applyFaultEvent(
   { fault, isOver: isEnd }: FaultEvent,
   atUs: number,
-  { power, effectiveFaults, joined, spec }: FaultEventContext,
+  { power, wakeSchedules, effectiveFaults, joined, spec }: FaultEventContext,
 ): void {
   const { trace } = spec;
   if (trace !== undefined) {
@@ -56,8 +58,12 @@ export function applyFaultEvent(
   else if (fault.kind === "join") {
     effectiveFaults.add(fault);
     joined();
-  }
+  } else if (changesClockRate(fault)) for (const node of fault.nodes) wakeSchedules.clockRateChanged(node);
   if (trace !== undefined) trace.current = NO_ROW;
+}
+
+function changesClockRate(fault: WorldFault): boolean {
+  return fault.kind === "clock" && fault.driftPpm !== 0;
 }
 
 /** Whether a trace row kind is that of a fault. */

@@ -44,9 +44,9 @@ export function driftDiagnostics(
   });
 }
 
-/** A start-up can move both figures, Trickle timers only the current, and a wait for estimates only the error. */
+/** A start-up can move both figures, Trickle timers only the current, and a wait for estimates only the error. The jitter moves neither. */
 function accountsFor({ code, values }: Diagnostic, { figure }: DriftTest): boolean {
-  if (code !== "not-settled") return false;
+  if (code !== "not-settled" || values.reason === "jitter") return false;
   if (figure === "error") return values.reason !== "trickle";
   return values.reason !== "first-estimates" || values.maxIntervalS !== undefined;
 }

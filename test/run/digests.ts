@@ -47,8 +47,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking": {
     resonance: "4947eef0f4c88be2",
-    "resonance-por": "765e3781960483b5",
-    "beacons-only": "36dd3d21b2fc5dcc",
+    "resonance-por": "d6c3061fdace3a5f",
+    "beacons-only": "943a9b1daca0e78c",
   },
   "burst-parity": {
     neither: "49bbe94de185b360",
@@ -131,8 +131,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
   },
   "por-locking, shortened": {
     resonance: "e58f08e1b3b7af66",
-    "resonance-por": "ec4d56007e938e37",
-    "beacons-only": "549e2588b4bb6d13",
+    "resonance-por": "ea165d7eecb04a14",
+    "beacons-only": "5f56e5489d17eaed",
   },
   "burst-parity, shortened": {
     neither: "8b4263313a03ee64",
@@ -200,8 +200,8 @@ export const DIGESTS: { readonly [scenario: string]: { readonly [protocol: strin
     "resonance-tree": "09ab1e14a79068f6",
   },
   "no-gateway": {
-    "shared-encoder": "e1b69d6acdee027b",
-    aligned: "409525f1b102d23a",
-    "not-aligned": "f7a8a1672fac35f4",
+    "shared-encoder": "aef2fca4dc164381",
+    aligned: "b76f511b7feb60c2",
+    "not-aligned": "784976eccd9a862b",
   },
 };

@@ -21,7 +21,7 @@ const NO_PHY = new Proxy({} as Phy, {
 });
 
 /** Replaces the host's calls that need the built-in MAC with errors. */
-export function refusedMacCalls({ timing }: Host): Partial<Host> {
+export function refusedMacCalls({ timing }: Partial<Host>): Partial<Host> {
   const refused = (call: string) => (): never => {
     throw new Error(`host.${call}() needs the built-in MAC, which the trait usesPhy removes. Use host.phy`);
   };

@@ -57,7 +57,9 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
         ? undefined
         : {
             checkIntervalUs,
-            keepRhythm: (node, beatUs, guardUs) => listening.keepRhythm(node, beatUs, guardUs, parts.kernel.nowUs),
+            keepRhythm: (node, beatUs, periodUs, guardUs) =>
+              listening.keepRhythm(node, beatUs, periodUs, guardUs, parts.kernel.nowUs),
+            dropRhythm: (node) => listening.dropRhythm(node, parts.kernel.nowUs),
           };
   }
 

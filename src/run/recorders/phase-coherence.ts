@@ -1,4 +1,5 @@
 /** Measures the phase coherence of the nodes' oscillators against simulation time. */
+import { sumBy } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import {
   phaseCoherence,
@@ -15,6 +16,13 @@ const LOCKED_SHARE = 0.95;
 /** Spacing of extra snapshots, as a share of elapsed time and as a minimum, to resolve the fast initial locking. */
 const EARLY_SHARE = 0.05;
 const EARLY_US = US_PER_S;
+/** The lock has settled below this jitter. Our choice: 1 % of the default guard time. */
+export const SETTLED_JITTER_US = 50;
+/**
+ * Our choices: it must stay there for 15 default beacon intervals, or to the end of a run and for this share of it. A brief dip thus does
+ * not count, and a later disturbance does not undo the settling.
+ */
+const SETTLED_FOR = { us: 1800 * US_PER_S, lastShare: 0.1 };
 const NO_PERIOD = -1;
 /** Below this order parameter the mean phase is undefined (evenly spread phases). */
 const MIN_ORDER_PARAMETER = 1e-9;
@@ -29,13 +37,25 @@ export interface PhaseSnapshot {
   readonly aheadUs: Float64Array;
 }
 
+/** The nodes' squared offsets from the mean phase at one instant. */
+export interface JitterSample {
+  readonly atUs: number;
+  readonly squaresUs2: number;
+  readonly count: number;
+}
+
+/** The RMS offset in some samples; `null` without any. */
+export function jitterUsOf(samples: readonly JitterSample[]): number | null {
+  const offsets = sumBy(samples, ({ count }) => count);
+  return offsets === 0 ? null : Math.sqrt(sumBy(samples, ({ squaresUs2 }) => squaresUs2) / offsets);
+}
+
 export class CoherenceRecord implements Recorder {
   readonly snapshots: PhaseSnapshot[] = [];
   /** Time at which the network first locked, or NaN. */
   lockedUs = Number.NaN;
-  /** Sum and count of squared offsets from the mean phase since then. */
-  squaresUs2 = 0;
-  offsetCount = 0;
+  /** Evenly spaced samples since then, and since the warm-up. */
+  jitterSamples: JitterSample[] = [];
   /** Whether enough nodes have considered themselves locked, but only while neighbours kept different phases. */
   staysSplit = false;
   private readonly isSplit: (atUs: number) => boolean;
@@ -44,6 +64,12 @@ export class CoherenceRecord implements Recorder {
   private readonly isLocked: Uint8Array;
   private readonly isDead: Uint8Array;
   private readonly excluded = new Set<number>();
+  /** Since when the locked network's jitter has been below {@link SETTLED_JITTER_US}, or NaN. */
+  private calmSinceUs = Number.NaN;
+  /** Whether that has lasted long enough. */
+  private hasSettled = false;
+  /** Sum and count of the squared offsets between neighbours, at the instants of {@link jitterSamples}. */
+  private links = { squaresUs2: 0, count: 0 };
   private lockedCount = 0;
   private alive: number;
   private nextEarlyUs = 0;
@@ -82,7 +108,7 @@ export class CoherenceRecord implements Recorder {
     }
     if (atUs < this.nextEarlyUs) return;
     this.nextEarlyUs = atUs + Math.max(EARLY_US, EARLY_SHARE * atUs);
-    this.takeSnapshot(atUs, false);
+    this.takeSnapshot(atUs);
   }
 
   /** Such a node never counts as live. */
@@ -112,30 +138,47 @@ export class CoherenceRecord implements Recorder {
     return running === 0 ? null : this.lockedCount / running;
   }
 
-  /** The residual jitter counts from the end of the warm-up. */
+  /** When the lock settled; `null` if it has not. */
+  get settledUs(): number | null {
+    const endUs = this.snapshots.at(-1)?.atUs ?? 0;
+    return this.hasSettled || this.calmSinceUs <= (1 - SETTLED_FOR.lastShare) * endUs ? this.calmSinceUs : null;
+  }
+
+  /** The RMS offset between neighbours; `null` if none was sampled. */
+  get neighbourOffsetUs(): number | null {
+    return this.links.count === 0 ? null : Math.sqrt(this.links.squaresUs2 / this.links.count);
+  }
+
+  /** Offsets count from the end of the warm-up. */
   warmupEnds(): void {
-    this.squaresUs2 = 0;
-    this.offsetCount = 0;
+    this.jitterSamples = [];
+    this.links = { squaresUs2: 0, count: 0 };
   }
 
   /** Takes one of the evenly spaced phase snapshots. */
-  sliceEnds(_slice: number, { kernel }: World): void {
-    this.takeSnapshot(kernel.nowUs, true);
+  sliceEnds(_slice: number, { kernel: { nowUs }, linkLayer }: World): void {
+    const sample = this.takeSnapshot(nowUs);
+    if (sample === undefined) return;
+    this.jitterSamples.push(sample);
+    // Only the links of the plotted nodes, so that a large network costs no more.
+    for (const node of this.shown)
+      for (const other of this.periodUs[node] > 0 ? linkLayer.neighbours(node) : []) {
+        if (this.periodUs[other] <= 0) continue;
+        const offsetUs = wrapPhaseDifference(this.phase(other, nowUs) - this.phase(node, nowUs)) * this.periodUs[node];
+        this.links.squaresUs2 += offsetUs * offsetUs;
+        this.links.count++;
+      }
   }
 
-  private takeSnapshot(nowUs: number, isPeriodic: boolean): void {
-    if (this.nextEarlyUs === 0) return; // no oscillator has started
+  /** @returns the jitter, once the network has locked */
+  private takeSnapshot(nowUs: number): JitterSample | undefined {
+    if (this.nextEarlyUs === 0) return undefined; // no oscillator has started
     const oscillating = [...this.periodUs.keys()].filter((node) => this.periodUs[node] > 0);
-    if (oscillating.length === 0) return;
+    if (oscillating.length === 0) return undefined;
     const phases = Float64Array.from(oscillating, (node) => this.phase(node, nowUs));
     const { orderParameter, meanPhase } = phaseCoherence(phases);
     const hasMeanPhase = orderParameter > MIN_ORDER_PARAMETER;
     const aheadUs = (node: number) => wrapPhaseDifference(this.phase(node, nowUs) - meanPhase) * this.periodUs[node];
-    if (isPeriodic && nowUs >= this.lockedUs && hasMeanPhase)
-      for (const node of oscillating) {
-        this.squaresUs2 += aheadUs(node) * aheadUs(node);
-        this.offsetCount++;
-      }
     this.snapshots.push({
       atUs: nowUs,
       orderParameter,
@@ -144,6 +187,17 @@ export class CoherenceRecord implements Recorder {
         this.periodUs[node] > 0 && hasMeanPhase ? aheadUs(node) : Number.NaN,
       ),
     });
+    if (!(nowUs >= this.lockedUs && hasMeanPhase)) return undefined;
+    const squaresUs2 = sumBy(oscillating, (node) => aheadUs(node) * aheadUs(node));
+    const sample = { atUs: nowUs, squaresUs2, count: oscillating.length };
+    if (!this.hasSettled) this.followSettling(sample);
+    return sample;
+  }
+
+  private followSettling(sample: JitterSample): void {
+    if (jitterUsOf([sample])! >= SETTLED_JITTER_US) this.calmSinceUs = Number.NaN;
+    else if (Number.isNaN(this.calmSinceUs)) this.calmSinceUs = sample.atUs;
+    this.hasSettled = sample.atUs - this.calmSinceUs >= SETTLED_FOR.us;
   }
 
   private phase(node: number, atUs: number): number {

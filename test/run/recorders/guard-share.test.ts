@@ -4,7 +4,7 @@ import { runText } from "../../support/scenarios.ts";
 
 const TEXT = `
 title: A sparse line with rare beacons
-seed: "21"
+seed: "20"
 duration: 4 h
 warmup: 30 min
 nodes: { count: 20, placement: { kind: line, spacing: 30 m, gateway: end } }
@@ -16,7 +16,7 @@ protocols: { por: { search: 30 s, guard: 0.2 ms, beacon: 1 h } }
 
 function runLine(...set) {
   // With this seed, some nodes lose their lock.
-  const { protocols, diagnostics } = runText(TEXT, ["seed=99", ...set]);
+  const { protocols, diagnostics } = runText(TEXT, ["seed=118", ...set]);
   const { facts, withinGuardShare } = protocols.por.metrics;
   return { lostLocks: facts["out-of-step"] ?? 0, withinGuardShare, warning: valuesOf(diagnostics, "outside-guard") };
 }

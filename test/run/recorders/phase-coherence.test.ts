@@ -11,7 +11,8 @@ const GUARD_US = 5000;
 
 const metricsOf = (record: CoherenceRecord) => computeMetricGroup(COHERENCE_METRICS, record);
 
-const endSlice = (record: CoherenceRecord, nowUs: number) => record.sliceEnds(1, { kernel: { nowUs } } as never);
+const endSlice = (record: CoherenceRecord, nowUs: number, neighbours = (_node: number): number[] => []) =>
+  record.sliceEnds(1, { kernel: { nowUs }, linkLayer: { neighbours } } as never);
 
 /** Records that a node wakes up at `wakeUs` and every `periodUs` from then on. */
 function reportWakeUps(record: CoherenceRecord, { node, wakeUs = 0, periodUs = PERIOD_US, guardUs, atUs = 0 }) {
@@ -44,6 +45,8 @@ describe("CoherenceRecord", () => {
       orderParameter: null,
       lockTimeS: null,
       residualJitterUs: null,
+      neighbourOffsetUs: null,
+      settlingTimeS: null,
       lockedShare: null,
     });
     expect(record.snapshots).toEqual([]);
@@ -66,6 +69,34 @@ describe("CoherenceRecord", () => {
     expect(metricsOf(record).residualJitterUs!).toBeCloseTo(3000 / Math.SQRT2, 6);
     expect([...record.snapshots.at(-1)!.aheadUs].map(Math.round)).toEqual([0, 0, 3000, -3000]);
     expect(record.snapshots.at(-1)!.lockedShare).toBe(1);
+  });
+
+  it("measures the offset between neighbours, which in a line is far below that between its ends", () => {
+    const record = new CoherenceRecord(9);
+    for (let node = 0; node < 9; node++) reportWakeUps(record, { node, wakeUs: 100 * node, guardUs: GUARD_US });
+    endSlice(record, 1e6, (node) => [node - 1, node + 1].filter((other) => other >= 0 && other < 9));
+    expect(metricsOf(record).neighbourOffsetUs).toBeCloseTo(100, 6);
+    expect(metricsOf(record).residualJitterUs).toBeCloseTo(100 * Math.sqrt(60 / 9), 3);
+    record.warmupEnds();
+    expect(metricsOf(record)).toMatchObject({ neighbourOffsetUs: null, residualJitterUs: null });
+  });
+
+  it.each([
+    ["when the jitter falls below 50 µs for good", (minute) => (minute >= 30 ? 49 : 51), 30 * 60],
+    ["only after an early relapse", (minute) => (minute < 10 || minute === 39 ? 51 : 0), 40 * 60],
+    ["despite a later one", (minute) => (minute < 10 || minute === 41 ? 51 : 0), 10 * 60],
+    ["in the last fifth of a run", (minute) => (minute >= 80 ? 0 : 51), 80 * 60],
+    ["never if the jitter stays higher", () => 51, null],
+    ["never through a dip at the end", (minute) => (minute >= 95 ? 0 : 51), null],
+  ])("lets the lock settle %s", (_, jitterUs, settlingTimeS) => {
+    const record = new CoherenceRecord(2);
+    reportWakeUps(record, { node: 0, guardUs: GUARD_US });
+    for (let minute = 1; minute <= 100; minute++) {
+      reportWakeUps(record, { node: 1, wakeUs: 2 * jitterUs(minute), guardUs: GUARD_US, atUs: minute * 60e6 });
+      endSlice(record, minute * 60e6);
+      if (minute === 70) record.warmupEnds();
+    }
+    expect(metricsOf(record).settlingTimeS).toBe(settlingTimeS);
   });
 
   it("follows clocks that drift apart", () => {

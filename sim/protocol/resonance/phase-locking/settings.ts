@@ -23,7 +23,7 @@ export const phaseParameters = describe({
     source: "SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py: towards the local mean",
   }),
   strength: real({
-    doc: "Coupling strength: the fraction of the distance to the mean, Kuramoto's K per round, or a pulse's ε. It acts only within the guard time, so it changes the residual jitter, and hardly the time to lock.",
+    doc: "Coupling strength: the fraction of the distance to the mean, Kuramoto's K per round, or a pulse's ε. It acts only within the guard time, so it changes the residual jitter and the settling time, and hardly the time to lock.",
     exclusiveMinimum: 0,
     maximum: 2,
     default: 0.5,

@@ -22,15 +22,16 @@ const strongSnrDb = (): number => 20;
 
 /** Lets a node check the channel at `checkAtUs` and once per interval from then on. */
 function setPhase(harness: Harness, node: number, { checkAtUs, guardUs }): void {
-  harness.medium.listening.keepRhythm(node, checkAtUs, guardUs, harness.kernel.nowUs);
+  const { listening } = harness.medium;
+  listening.keepRhythm(node, checkAtUs, listening.simulatedUs(node, INTERVAL_US), guardUs, harness.kernel.nowUs);
 }
 
-/** The wake schedule of a steered node 0. Its `keepRhythm(node, time of a check, guard time, now)` sets the phase. */
+/** The wake schedule of a steered node 0. Its `keepRhythm(node, time of a check, period, guard time, now)` sets the phase. */
 const scheduleWithDrift = (driftPpm: number): WakeSchedule =>
   new WakeSchedule([STEERED, ALWAYS_ON], radioKeys("steered", 2).listeningPhase, () => driftPpm);
 
 describe("steered channel checks", () => {
-  test("are one local-clock interval apart, at whole microseconds, and all queries agree", async () => {
+  test("are one period apart, at whole microseconds, and all queries agree", async () => {
     await fc.assert(
       fc.property(
         fc.double({ min: -500, max: 500, noNaN: true }),
@@ -38,8 +39,8 @@ describe("steered channel checks", () => {
         fc.integer({ min: 0, max: 1e10 }),
         (driftPpm, checkAtUs, nowUs) => {
           const listening = scheduleWithDrift(driftPpm);
-          listening.keepRhythm(0, checkAtUs, undefined, 0);
           const interval = INTERVAL_US / (1 + driftPpm / 1e6);
+          listening.keepRhythm(0, checkAtUs, interval, undefined, 0);
           const next = listening.nextWakeUs(0, nowUs);
           const cycles = (next - checkAtUs) / interval;
           expect(Number.isInteger(next) && next >= nowUs).toBe(true);
@@ -53,10 +54,13 @@ describe("steered channel checks", () => {
     );
   });
 
-  test("shift with clock drift", () => {
+  test("shift with clock drift, and lose their guard time, once the rhythm is dropped", () => {
     const drifting = scheduleWithDrift(100);
     const exact = scheduleWithDrift(0);
-    for (const one of [drifting, exact]) one.keepRhythm(0, 0, undefined, 0);
+    for (const one of [drifting, exact]) one.keepRhythm(0, 0, INTERVAL_US, 5000, 0);
+    expect(drifting.nextWakeUs(0, 3600e6)).toBe(exact.nextWakeUs(0, 3600e6));
+    drifting.dropRhythm(0, 0);
+    expect([drifting, exact].map((one) => one.declaredGuardUs(0))).toEqual([undefined, 5000]);
     // 100 ppm of an hour are 360 ms, which is not a multiple of the interval.
     const apart = exact.nextWakeUs(0, 3600e6) - drifting.nextWakeUs(0, 3600e6);
     expect(apart % INTERVAL_US).not.toBe(0);

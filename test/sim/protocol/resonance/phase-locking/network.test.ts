@@ -85,8 +85,10 @@ describe("a network of oscillators", () => {
   it("has less jitter and a longer lock time with root coupling, which needs a gateway", () => {
     const text = (settings: string) => ring(settings).replace("gateways: 0", "gateways: 1");
     const [root, mean] = [metricsOf(text("{ coupling: root, beacon: 30 s }")), metricsOf(text("{}"))];
-    expect(root.residualJitterUs!).toBeLessThan(mean.residualJitterUs!);
-    expect(mean.residualJitterUs!).toBeLessThan(2 * root.residualJitterUs!);
+    // A regression on exact timestamps finds a constant drift, so only rounding is left.
+    expect(root.residualJitterUs!).toBeLessThan(2);
+    expect(mean.residualJitterUs!).toBeGreaterThan(root.residualJitterUs!);
+    expect(mean.residualJitterUs!).toBeLessThan(150);
     expect(root.lockTimeS!).toBeGreaterThan(mean.lockTimeS!);
     expect(metricsOf(ring("{ coupling: root }")).lockTimeS).toBeNull();
   });

@@ -297,7 +297,7 @@ describe("a node", () => {
     expect(host.rhythm.guardUs).toBe(network.guardUs);
   });
 
-  it("estimates its clock rate, and corrects the radio's schedule between rounds", () => {
+  it("estimates its clock rate, and passes it to the radio, so that its timer waits for the round's end", () => {
     const { host, lock } = lockedNode();
     // The neighbour's clock gains 20 µs in a second.
     const neighbourLeadUs = () => (host.nowUs - EPOCH_US) * 20e-6;
@@ -309,11 +309,8 @@ describe("a node", () => {
       lock.onFrame(encodeBeacon({ cycles, wantsReply: false, ordinal: 0, clock }, codec.hash), AGE_ZERO, neighbour);
       lock.onTimer();
     }
-    const before = aheadUs(host);
-    host.nowUs += 10_000_000;
-    lock.onTimer();
-    // 20 ppm of 10 s.
-    expect(aheadUs(host) - before).toBeCloseTo(200, -1);
+    expect(host.rhythm.rate! * 1e6).toBeCloseTo(-20, 0);
+    expect(host.timers.get(TIMER.beacon)).toBe(lock.snapshot().roundEndUs);
     expect(Math.abs(aheadUs(host) - neighbourLeadUs())).toBeLessThan(50);
   });
 

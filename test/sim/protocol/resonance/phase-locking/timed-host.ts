@@ -6,6 +6,7 @@ export interface Rhythm {
   readonly beatUs: number;
   readonly periodUs: number;
   readonly guardUs: number | undefined;
+  readonly rate: number | undefined;
 }
 
 export class TimedHost extends FakeHost {
@@ -16,7 +17,7 @@ export class TimedHost extends FakeHost {
     super(options);
     this.timing = {
       checkIntervalUs: options.checkIntervalUs,
-      keepRhythm: (beatUs, periodUs, guardUs) => this.rhythms.push({ beatUs, periodUs, guardUs }),
+      keepRhythm: (beatUs, periodUs, guardUs, rate) => this.rhythms.push({ beatUs, periodUs, guardUs, rate }),
       broadcastTimed: (frame, token) => this.broadcast(frame, token),
     };
   }

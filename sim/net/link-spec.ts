@@ -21,7 +21,7 @@ export interface LinkMediumSpec {
   readonly linkLoss?: readonly (readonly number[])[] | undefined;
   /** Maximum retransmissions of a unicast frame. */
   readonly retries: number;
-  /** Transmit queue capacity. */
+  /** Transmit queue capacity: for each link, or for each node if the medium is shared. */
   readonly queueFrames: number;
   readonly transmitPowerDbm: number;
   /** By node, the powers that differ from it. */

@@ -3,7 +3,7 @@
  * are full duplex and collision-free, and receivers are always on.
  * With a finite bit rate, a node sends one frame at a time and queues up to `queueFrames`. Unicast frames are retried up to `retries`
  * times; ACKs are ideal (free of charge, lost only to faults, delayed by the link's latency). Over point-to-point links, a broadcast is one
- * frame per link.
+ * frame per link, so each link has that much room in the queue.
  */
 
 import { arenaBytes } from "../../models/base/arena.ts";
@@ -26,6 +26,8 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
   private readonly pool = new TransmissionPool();
   /** While a node is busy, the head of its queue is on air or awaits its ACK. */
   private readonly queues: TransmissionQueues;
+  /** The frames in each room of the queues; see {@link roomOf}. */
+  private readonly queued: Uint32Array;
   private readonly busy: Uint8Array;
   private readonly rxUntilUs: Float64Array;
   private readonly receivedUs: Float64Array;
@@ -39,6 +41,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     this.sharedMedium = spec.shared;
     this.hasZeroAirtime = spec.bitRate === Number.POSITIVE_INFINITY;
     this.queues = new TransmissionQueues(nodes, this.pool);
+    this.queued = new Uint32Array(spec.shared ? nodes : this.random.target.length);
     this.receivedUs = new Float64Array(nodes);
     this.busy = new Uint8Array(nodes);
     this.rxUntilUs = new Float64Array(nodes);
@@ -88,9 +91,19 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     for (let index = this.queues.first(node); index !== NO_TRANSMISSION; index = this.queues.first(node)) {
       const transmission = this.pool.at(index);
       transmission.isAborted = transmission.endUs > this.parts.kernel.nowUs;
-      this.queues.drop(node, index);
+      this.dequeue(node, index);
     }
     this.busy[node] = 0;
+  }
+
+  /** The index of the room that a frame takes: its link's, or its sender's on a shared medium. */
+  private roomOf(node: number, to: number): number {
+    return this.sharedMedium ? node : this.random.edgeOf(node, to);
+  }
+
+  private dequeue(node: number, index: number): void {
+    this.queued[this.roomOf(node, this.pool.at(index).to)]--;
+    this.queues.drop(node, index);
   }
 
   /**
@@ -106,7 +119,8 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     repeat: number,
     first = NO_TRANSMISSION,
   ): number {
-    if (this.queues.length(node) >= this.spec.queueFrames && !this.hasZeroAirtime) {
+    const room = this.roomOf(node, to);
+    if (this.queued[room] >= this.spec.queueFrames && !this.hasZeroAirtime) {
       this.parts.listener.frameOutcome(node, node, "queue-full");
       this.parts.listener.sendEnded(node, token, "dropped");
       return NO_TRANSMISSION;
@@ -114,6 +128,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
     const index = this.pool.allocate(node, to, frame, token, retries);
     if (first !== NO_TRANSMISSION) this.pool.shareFrame(index, first);
     this.queues.push(node, index);
+    this.queued[room]++;
     if (this.hasZeroAirtime) this.beginTransmission(node, index, repeat);
     else if (this.busy[node] === 0) this.beginTransmission(node, index, 0);
     return index;
@@ -248,7 +263,7 @@ export class QueuedLinks extends BaseLinks implements StochasticLinkLayer {
   /** Dequeues the frame, starts the next one and reports the outcome. */
   private finish(node: number, index: number, outcome: "sent" | "acknowledged" | "lost"): void {
     const { token, retriesLeft } = this.pool.at(index);
-    this.queues.drop(node, index);
+    this.dequeue(node, index);
     this.busy[node] = 0;
     const next = this.queues.first(node);
     if (next !== NO_TRANSMISSION && !this.hasZeroAirtime) this.beginTransmission(node, next, 0);

@@ -74,7 +74,7 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
           source: "IEEE 802.15.4-2020, macMaxFrameRetries",
         }),
         queue: integer({
-          doc: "Frames that a node can queue; more are dropped.",
+          doc: "Frames that a node can queue for each link, or in all with `medium: broadcast`; more are dropped.",
           default: 8,
           minimum: 1,
           maximum: 65_536,

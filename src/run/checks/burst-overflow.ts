@@ -1,8 +1,9 @@
 /** Predicts whether one message to many destinations overflows a transmit queue, which all its copies enter at the same instant. */
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
-import { buildRoutes } from "../../../sim/net/routes.ts";
+import { buildRoutes, type Routes } from "../../../sim/net/routes.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { usesBroker } from "../../scenario/protocol-profile.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { BuiltProtocol } from "../plan/built-protocol.ts";
@@ -47,10 +48,9 @@ export function burstOverflowWarnings(
   const queue = findRadio(medium.kind)?.parameters.queue;
   const mostFrames = (queue as { readonly maximum?: number } | undefined)?.maximum ?? Number.POSITIVE_INFINITY;
   const canFit = values.frames <= mostFrames;
-  const text = `one message to all its destinations is ${values.frames} frames, but the queue of ${values.node} holds ${values.queueFrames} (radio.queue) and drops the rest.`;
-  return aboutProtocol(name, [
-    diagnose("burst-overflow", text, { path: canFit ? "radio.queue" : "traffic.to", values }),
-  ]);
+  const setting = findRadio(medium.kind) === undefined ? "topology.link.queue" : "radio.queue";
+  const text = `one message to all its destinations is ${values.frames} frames, but the queue of ${values.node} holds ${values.queueFrames} (${setting}) and drops the rest.`;
+  return aboutProtocol(name, [diagnose("burst-overflow", text, { path: canFit ? setting : "traffic.to", values })]);
 }
 
 /** Counts along the routes of time 0. A gateway's copies leave through their destinations' own gateways. */
@@ -59,6 +59,7 @@ function findBursts({ world, medium }: ProtocolWorld): Burst[] {
   const senders = [...nodes.keys()].filter((node) => (nodes[node].destinations?.count ?? 0) > 1);
   if (senders.length === 0) return [];
   const routes = buildRoutes(nodes, medium.reachability());
+  if (!medium.isShared) return senders.flatMap((sender) => findLinkBurst(nodes, routes, sender));
   const hasChildren = findRadio(world.medium.kind)?.hasChildren === true;
   return [...Map.groupBy(senders, (node) => nodes[node].destinations!.candidates)].flatMap(([candidates, group]) => {
     const routed = candidates.filter((node) => routes.nextHopToGateway(node) !== undefined);
@@ -77,4 +78,13 @@ function findBursts({ world, medium }: ProtocolWorld): Burst[] {
         : [burstAt(sender, nodes[sender].destinations!.count)];
     });
   });
+}
+
+/** Each point-to-point link has its own room, so only the copies with one next hop share it. */
+function findLinkBurst(nodes: readonly NodeSpec[], routes: Routes, sender: number): Burst {
+  const { candidates, count } = nodes[sender].destinations!;
+  const routed = candidates.filter((node) => node !== sender && routes.nextHop(sender, node) !== undefined);
+  const byLink = Map.groupBy(routed, (node) => routes.nextHop(sender, node));
+  const copies = byLink.values().reduce((most, { length }) => Math.max(most, length), 0);
+  return { sender, node: sender, copies: Math.min(count, copies) };
 }

@@ -46,6 +46,16 @@ describe("a message to all nodes", () => {
     expect(metricsOf(set).losses).not.toHaveProperty("queue-full");
   });
 
+  it("overflows point-to-point links only where its copies share one", () => {
+    const links = ["radio=null", "nodes.placement=null", "topology={ kind: complete, link: { loss: 0 % } }"];
+    const [fanned, funnelled] = [links, [...links, FROM_NODE]];
+    expect([warningOf(fanned), metricsOf(fanned).deliveryRatio]).toEqual([undefined, 1]);
+    expect(warningOf(funnelled)).toMatchObject({ path: "topology.link.queue", values: { node: "node-1" } });
+    expect(metricsOf(funnelled).losses).toHaveProperty("queue-full");
+    const enough = [...funnelled, `topology.link.queue=${warningOf(funnelled).values.frames}`];
+    expect([warningOf(enough), metricsOf(enough).deliveryRatio]).toEqual([undefined, 1]);
+  });
+
   it("needs fewer destinations if no queue can hold it", () => {
     expect(warningOf([...LARGE, "nodes.count=130"])).toMatchObject({ path: "traffic.to" });
   });

@@ -144,7 +144,7 @@ export const floodParameters = describe({
   ttl: {
     type: "one-of",
     tuning: { values: "hop-limits", site: { floods: true } },
-    doc: "Hop limit for gossip; tree routing uses 64 instead. Left out: failover if a fault stops one of several gateways, else auto. It must be written if nodes move.",
+    doc: "Hop limit for gossip; tree routing uses 64 instead. Left out: failover if a fault cuts off one of several gateways, else auto. It must be written if nodes move.",
     options: [
       integer({ doc: `This many hops. The published value is ${PUBLISHED_TTL}.`, minimum: 1, maximum: TTL_MAX }),
       choice(["auto", "failover"], {

@@ -10,7 +10,7 @@ import { printQuantity } from "../quantity.ts";
 import type { AudienceSettings, DerivedSetting } from "../resolved.ts";
 import { isSettings, sectionOf, valueAt, withValue } from "../shape.ts";
 import type { SettingPath } from "../value-error.ts";
-import { stopsSpareGateway } from "./faults.ts";
+import { cutsOffSpareGateway } from "./faults.ts";
 import { hasPart, type Row, rowsOf, type Site } from "./site.ts";
 
 /** Until a heartbeat has replaced the first readings, which the full stack loses while it starts. */
@@ -146,7 +146,7 @@ function deriveSteering(site: Site, row: Row): void {
 function deriveHopLimit(site: Site, row: Row): void {
   if (!site.floods(row)) return;
   const path = ["protocols", row.name, "ttl"];
-  if (site.audience.who === "sink" && stopsSpareGateway(site))
-    site.fill(path, "failover", "the hops to the second-nearest gateway plus one, since a fault stops a gateway");
+  if (site.audience.who === "sink" && cutsOffSpareGateway(site))
+    site.fill(path, "failover", "the hops to the second-nearest gateway plus one, since a fault cuts off a gateway");
   else site.fill(path, "auto", "the most hops to a subscriber, plus one");
 }

@@ -107,6 +107,8 @@ function trafficGroup(all: readonly Metrics[]): MetricGroup {
 }
 
 const LATENCY_PARTS = [
+  "encodingS",
+  "encodingJ",
   "encodingLatencyS",
   "encodingWakeUpS",
   "encodingComputeS",

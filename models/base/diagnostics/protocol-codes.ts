@@ -103,8 +103,10 @@ export const PROTOCOL_CODES = {
   },
   "wide-flood": {
     level: "note",
-    cause: "The written `ttl` makes at least twice as many nodes relay a message as its subscribers need.",
-    remedy: "Leave out `ttl`, so that it is derived from the site.",
+    cause:
+      "The written `ttl` makes at least twice as many nodes relay a message as its subscribers need. Or at most 5 % of the nodes (`nodes`) are so far from a gateway that the common `ttl` adds half as many relays again for all.",
+    remedy:
+      "Leave out `ttl`, so that it is derived from the site. For far nodes, add a gateway near them; a lower `ttl` would lose their messages.",
   },
   "queued-requests": {
     level: "warning",

@@ -44,6 +44,10 @@ interface ParameterBase {
   readonly source?: string;
   /** Marks a default that is assumed rather than published: the values that it may have instead, ascending. */
   readonly plausible?: readonly (string | number)[];
+  /** A bare value in place of its group stands for this setting, as in `nodes: 50`. Among kinds, only the default one's counts. */
+  readonly isMain?: true;
+  /** For a setting that must be given: the answer that a refusal offers. */
+  readonly example?: string | number;
   /** The setting has no default; if it is omitted, the model receives `undefined`. */
   readonly optional?: true;
   /** In `radio`, `routing` or `rpl`, it also lets a protocol override the setting and those inside it. Without it, they are common factors. */

@@ -74,6 +74,7 @@ export const linear = defineModel({
   source: "own definition (charge = current × time)",
   parameters: describe({
     capacity: quantity("charge", {
+      isMain: true,
       or: "energy",
       default: "2000 mAh",
       exclusiveMinimum: 0,

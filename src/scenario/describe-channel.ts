@@ -20,6 +20,7 @@ export const channelSetting = setting({
   optional: true,
   members: {
     environment: choice([...(Object.keys(environments) as EnvironmentName[]), IDEAL_ENVIRONMENT], {
+      isMain: true,
       doc: "Sets exponent, shadowing, fading and slowFading to typical values, unless they are given. With a topology, only the fading. ideal sets none of them. Asked for if placed nodes have no channel section; otherwise left out: ideal.",
       optional: true,
     }),

@@ -158,6 +158,7 @@ export const nodesSetting = setting({
   doc: "The sensing nodes and the gateways.",
   members: {
     count: integer({
+      isMain: true,
       doc: "Sensing nodes, gateways not counted. Left out: as many as the file of the sensor, the placement or the tracks names, or one. Above a sensor's number, nodes of its file are copied, each copy from a different offset in the log.",
       minimum: 1,
       maximum: MAXIMUM_NODES,

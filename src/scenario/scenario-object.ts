@@ -14,11 +14,11 @@ export type ScenarioObject = {
   tieShuffle?: number;
   outOfRange?: "refuse" | "simulate";
   oversizedMessages?: "refuse" | "simulate";
-  nodes?: NodesSettings | null;
+  nodes?: NodesSettings | null | number;
   topology?: Topology;
   radio?: Radio;
-  channel?: ChannelSettings | null;
-  plannedChannel?: ChannelSettings | null;
+  channel?: Channel;
+  plannedChannel?: Channel;
   include?: string;
   tuned?: readonly (TunedSettings | null)[];
   resolved?: boolean;
@@ -29,7 +29,7 @@ export type ScenarioObject = {
   sensor?: Sensor;
   traffic?: Traffic;
   encoder?: Encoder;
-  compare?: CompareSettings | null;
+  compare?: CompareSettings | null | string | number;
   audience?: "sink" | "all" | number | AudienceSettings | null;
   reporting?: Reporting;
   faults?: Faults;
@@ -41,8 +41,8 @@ export type ScenarioObject = {
   protocols?: readonly ProtocolKind[] | Protocols;
   sweep?: SweepSettings;
   find?: { [name: string]: readonly (string | number)[] };
-  repeat?: { seeds?: number | readonly (string | number)[] };
   tune?: "auto" | TuneSettings;
+  repeat?: Repeat;
 };
 
 type FollowedSettings = { kind?: "followed"; skip?: boolean; horizon?: string };
@@ -85,7 +85,7 @@ type Lipo1200Settings = { kind?: "lipo-1200"; temperature?: string; cutOff?: str
 type Lipo2000Settings = { kind?: "lipo-2000"; temperature?: string; cutOff?: string; selfDischarge?: string | number; shelfLife?: string; solar?: SolarSettings | null };
 type BatteryKind = "linear" | "kibam" | "cr2032" | "cr2450" | "cr2477" | "2-aa-alkaline" | "3-aa-alkaline" | "4-aa-alkaline" | "2-aa-lithium" | "3-aa-lithium" | "4-aa-lithium" | "ls14500" | "li-ion-18650" | "lipo-500" | "lipo-1200" | "lipo-2000";
 type BatteryWithKind = (LinearSettings | KibamSettings | Cr2032Settings | Cr2450Settings | Cr2477Settings | Battery2AaAlkalineSettings | Battery3AaAlkalineSettings | Battery4AaAlkalineSettings | Battery2AaLithiumSettings | Battery3AaLithiumSettings | Battery4AaLithiumSettings | Ls14500Settings | LiIon18650Settings | Lipo500Settings | Lipo1200Settings | Lipo2000Settings) & { kind: string };
-type Battery = BatteryKind | BatteryWithKind | LinearSettings | null | ModulePath | Module;
+type Battery = BatteryKind | BatteryWithKind | LinearSettings | null | `${number | "."}${string}` | ModulePath | Module;
 type VibrationSettings = { kind?: "vibration"; every?: string; baseline?: string | number; noise?: string | number; probability?: string | number; spike?: readonly (string | number)[]; arrivals?: "periodic" | "poisson"; jitter?: string };
 type PublishedVibrationSettings = { kind?: "published-vibration"; every?: string; samples?: number };
 type Cycle = { amplitude?: string | number; every?: string } | null;
@@ -135,7 +135,7 @@ type NodesSettings = { count?: number; prefix?: string; board?: Board; boardFrom
 type IdealSettings = { kind?: "ideal"; latency?: string | readonly string[]; header?: string };
 type GilbertElliottSettings = { kind?: "gilbert-elliott"; rate?: string | number; burst?: string };
 type LossWithKind = ({ kind?: "none" } | { kind?: "bernoulli"; rate?: string | number } | GilbertElliottSettings) & { kind: string };
-type Loss = string | number | "none" | "bernoulli" | "gilbert-elliott" | LossWithKind;
+type Loss = `${number | "."}${string}` | number | "none" | "bernoulli" | "gilbert-elliott" | LossWithKind;
 type LossySettings = { kind?: "lossy"; latency?: string | readonly string[]; loss?: Loss; bitRate?: string | "unlimited"; header?: string; retries?: number; queue?: number };
 type Network = "gigabit" | "2.5-gigabit" | "5-gigabit" | "10-gigabit" | "25-gigabit" | "200-gigabit" | "wifi" | "thunderbolt" | "thunderbolt-rdma" | "internet";
 type SwitchedSettings = { kind?: "switched"; network?: Network; roundTrip?: string | readonly string[]; bitRate?: string; buffer?: string; timeout?: string };
@@ -182,8 +182,9 @@ type FadingSettings = { kFactor?: string; m?: number; deviation?: string };
 type SlowFading = { deviation?: string; correlationTime?: string } | null;
 type SelectiveFadingSettings = { deviation?: string; coherenceBandwidth?: string };
 type CalibrationSettings = { error?: string | number; heldBack?: "time" | "nodes" | "none" };
-type ChannelLoss = "none" | "bernoulli" | "gilbert-elliott" | LossWithKind | { kind?: "none" } | null | string | number;
+type ChannelLoss = "none" | "bernoulli" | "gilbert-elliott" | LossWithKind | { kind?: "none" } | null | `${number | "."}${string}` | number;
 type ChannelSettings = { environment?: Environment; pathLoss?: "log-distance" | LogDistanceSettings | null; fading?: FadingKind | FadingWithKind | FadingSettings; slowFading?: SlowFading; selectiveFading?: SelectiveFadingSettings | null; correlationDistance?: string; positionError?: string; gains?: { [name: string]: string }; links?: { file?: string; snrBandwidth?: string } | null; calibration?: CalibrationSettings | null; loss?: ChannelLoss };
+type Channel = ChannelSettings | null | "office" | "factory" | "urban" | "open-field" | "ideal";
 type TunedSettings = { protocol?: string; radio?: readonly string[] | ModulePath | Module; cutShort?: boolean };
 type ObjectiveWithKind = ({ kind?: "mrhof" } | { kind?: "of0" }) & { kind: string };
 type Objective = "mrhof" | "of0" | "mrhof" | "of0" | ObjectiveWithKind | ModulePath | Module;
@@ -305,3 +306,4 @@ type Together = { [name: string]: unknown } | readonly ({ [name: string]: unknow
 type VariantsSettings = { [name: string]: { [name: string]: unknown } | null };
 type SweepSettings = { together?: Together; variants?: { [name: string]: VariantsSettings }; except?: string | readonly string[]; [name: string]: unknown };
 type TuneSettings = { budget?: number; seeds?: number; [name: string]: unknown };
+type Repeat = { seeds?: number | readonly (string | number)[] } | null | number;

@@ -26,15 +26,14 @@ const STACKS: Hints = {
 
 const RADIOS: Hints = {
   ...STACKS,
-  "802154": "write `radio: ieee802154`",
-  "bluetooth bluetoothle": "write `radio: ble`",
+  bluetooth: "write `radio: ble`",
   "meshtastic meshcore": "it is a protocol: list it under protocols, and write `radio: lora`",
 };
 
 const PROTOCOLS: Hints = {
   ...STACKS,
   "beacon ibeacon": "for Bluetooth advertisements, write `radio: ble` and `protocols: [send-all]`",
-  "udp rawudp": "raw UDP is the kind send-all: write `protocols: [send-all]`",
+  udp: "raw UDP is the kind send-all: write `protocols: [send-all]`",
 };
 
 const TOPOLOGIES: Hints = {

@@ -82,7 +82,12 @@ class TypeWriter {
     if (schema.$ref) return this.#forms(this.#resolve(schema), path);
     if (schema.else) return [...this.#forms(schema.else, path), "ModulePath", "Module"];
     if (schema.allOf) return this.#variant(schema.allOf, path);
-    if (schema.anyOf) return schema.anyOf.flatMap((schema) => this.#forms(schema, path));
+    if (schema.anyOf) {
+      const forms = schema.anyOf.flatMap((schema) => this.#forms(schema, path));
+      // A plain string for a quantity would hide the misspelt kinds beside it.
+      const hasKinds = forms.some((form) => form.endsWith("Kind"));
+      return forms.map((form) => (hasKinds && form === "string" ? `\`\${number | "."}\${string}\`` : form));
+    }
     if (schema.enum ?? schema.const) return (schema.enum ?? [schema.const]).map((value) => JSON.stringify(value));
     return [schema.type ?? []].flat().map((type) => {
       if (type === "object") return this.#object(schema, path);

@@ -185,7 +185,7 @@ protocols:
   resonance: { treshold: 0.15 }
 `;
     expect(problems(text, ["radio.txPower=1 parsec"]).map(formatProblem)).toEqual([
-      expect.stringMatching(/^hall\.yaml:1:1 titel: found an unknown key, expected title, .* Did you mean title\?$/),
+      "hall.yaml:1:1 titel: found an unknown key. Did you mean title?",
       "hall.yaml:2:11 duration: found 10, expected a time such as 10 s. Add the unit.",
       "hall.yaml:3:17 nodes.count: found 1e18, expected a whole number from 1 to 1000000.",
       expect.stringMatching(/^hall\.yaml:3:30 nodes\.board: found "nrf52480", .* Did you mean nrf52840\?$/),

@@ -120,7 +120,7 @@ describe("overrides", () => {
     ["title=*x", "title", { found: "*x", expected: "&x" }],
     ["nodes.board=nrf52", "nodes.board", { hint: "nrf52840" }],
     ["audience=everyone", "audience.who", { hint: "mean all" }],
-    ["repeat=3", "repeat", { found: "3", expected: "{ seeds: 10 }" }],
+    ["repeat=[3]", "repeat", { found: "a list", expected: "{ seeds: 10 }" }],
     ["seed=''", "seed", { found: '""', expected: "one character" }],
   ])("report a problem in --set %s", (set, path, details) => {
     expect(problems([set])[0]).toEqual(problemAt(`--set ${set}`, path, details));

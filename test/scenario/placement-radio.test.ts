@@ -107,7 +107,7 @@ describe("inconsistent topology, placement, radio and channel settings are rejec
       "radio.listening.interval",
       { found: '"5 ms"', expected: "least 10 ms" },
     ],
-    [[FIELD, "radio: { listening: alwayson }"], "3:21", "radio.listening", { found: '"alwayson"', hint: "always-on" }],
+    [[FIELD, "radio: { listening: alwas-on }"], "3:21", "radio.listening", { found: '"alwas-on"', hint: "always-on" }],
   ])("%j", (lines, location, path, details) => {
     expect(problems(scenarioText(...lines))).toEqual([problemAt(location, path, details)]);
   });

@@ -42,7 +42,7 @@ function expectRemedyToRun(site, refused = {}) {
 }
 
 it.each([
-  ...["thread", "Zigbee", "{ kind: lorawan }", "6LoWPAN", "tsch", "esp-now", "802.15.4", "bluetooth", "meshtastic"].map(
+  ...["thread", "Zigbee", "{ kind: lorawan }", "6LoWPAN", "tsch", "esp-now", "bluetooth", "meshtastic"].map(
     (kind) => `radio: ${kind}`,
   ),
   ...["[udp]", "{ udp: }", "{ plain: { kind: udp } }", "[thread]"].map((kinds) => `protocols: ${kinds}`),

@@ -5,14 +5,21 @@ import type { Board } from "../../models/board/board.ts";
 import type { Protocol } from "../host.ts";
 import type { RawRadioSettings } from "./radio-site.ts";
 
+export interface ListeningChoice {
+  /** The radio's setting that says so. */
+  readonly setting: string;
+  /**
+   * Its usual values, each with its use.
+   * @param receives whether messages are addressed to those nodes
+   */
+  modes(receives: boolean): readonly { readonly settings: unknown; readonly use: string }[];
+}
+
 export interface RadioAdvice<Settings extends object = object> {
   /** Settings that can reverse a close comparison, listed among a run's assumptions. */
   readonly influentialSettings: readonly InfluentialSetting[];
-  /**
-   * Present if a scenario must say how its battery nodes listen: the usual values of `listening`, each with its use.
-   * @param receives whether messages are addressed to those nodes
-   */
-  listeningModes?(receives: boolean): readonly { readonly settings: unknown; readonly use: string }[];
+  /** Present if a scenario must say how its battery nodes listen. */
+  readonly listening?: ListeningChoice;
   /** Radio-specific hint for reconnecting unreachable nodes, if any is left: "take a slower radio.preset". */
   rangeHint?(values: Settings): string | undefined;
   /**

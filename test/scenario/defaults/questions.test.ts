@@ -37,13 +37,15 @@ const askedOf = (site: object, set?: readonly string[]) => problemsIn(load(site,
 const CASES: readonly (readonly [path: string, lines: readonly string[], isSearched: boolean])[] = [
   ...[
     ["channel:"],
-    ["channel:", "radio: wifi"],
+    ["channel:", "radio: { kind: wifi, sleep: deep }"],
     ["channel:", "radio: lora"],
     ["channel:", "radio: ble", "protocols: [send-all]"],
     ["channel:", "nodes: { placement: { kind: file, path: places.csv } }"],
     ["channel:", "nodes: { mobility: { kind: file, path: tracks.csv } }", "routing: rpl"],
   ].map((lines) => ["channel.environment", lines, false] as const),
   ["radio.listening", ["radio:"], true],
+  ["radio.sleep", ["radio: wifi"], true],
+  ["radio.sleep", ["radio: wifi", "audience: all"], true],
   ["radio.listening", ["radio: { txPower: 4 dBm }", "audience: all"], true],
   ["radio.listening.pollInterval", ["radio: { listening: sleepy-leaf }", "audience: all"], true],
   [
@@ -118,7 +120,7 @@ describe.each(CASES)("the question of %s, for %j", (path, lines, isSearched) => 
 describe("no question", () => {
   it.each([
     ["SITE itself", []],
-    ["a radio without listening modes", ["radio: wifi"]],
+    ["a radio without listening modes", ["radio: lora"]],
     ["links without a radio", ["radio:", "nodes: { count: 4 }", "topology: line"]],
     [
       "links without a channel",

@@ -109,7 +109,9 @@ const ALIGNED = [
 ];
 const alignment = (setting: string) => `protocols.resonance.alignment.${setting}`;
 const warningOf = (...set: string[]) =>
-  runText(SENSORS, set).diagnostics!.find(({ code }) => code === "not-settled" || code === "startup-unfinished");
+  runText(SENSORS, set).diagnostics!.find(
+    ({ code, values }) => (code === "not-settled" && values.reason !== "jitter") || code === "startup-unfinished",
+  );
 
 describe("a large set of anchors", () => {
   const SLOW = [...ALIGNED, "radio.listening=tsch", "warmup=1 min"];
@@ -141,7 +143,7 @@ describe("a large set of anchors", () => {
 describe("a start-up without progress", () => {
   it.each([
     ["alignment", [...ALIGNED, "faults=[{ kind: down, who: gateways, at: 1 s }]"], alignment("preloaded=true")],
-    ["phase-lock", ["protocols={ por: { guard: 1 us } }"], "protocols.por.guard=5 ms"],
+    ["phase-lock", ["protocols={ por: { guard: 1 us } }", "nodes.clockDrift=45 ppm"], "protocols.por.guard=5 ms"],
   ])("has stalled once the run is long enough to tell, and the remedy works: %s", (reason, set, remedy) => {
     expect(warningOf(...set, "duration=2 min")!.values).toEqual({ reason });
     const long = [...set, "warmup=10 min", "duration=70 min"];

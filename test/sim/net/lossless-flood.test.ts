@@ -22,7 +22,7 @@ const site = fc.record({
     "kind: scale-free, links: 2",
     "kind: ring",
     "kind: grid",
-    "kind: small-world, neighbours: 4",
+    "kind: small-world, neighbours: 4, rewire: 10 %",
   ),
   medium: fc.constantFrom("point-to-point", "point-to-point", "broadcast"),
   queue: fc.constantFrom(1, 2, 8),

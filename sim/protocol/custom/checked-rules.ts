@@ -163,7 +163,7 @@ function createRuleNode<State>(host: Host, port: RulePort | undefined): RuleNode
     address: host.address ?? 0,
     isGateway: host.isGateway,
     clockUs: () => host.clockUs(),
-    random: () => host.random(),
+    random: () => host.random("rules"),
     batteryLeft: () => host.batteryLeft?.(),
     position: () => host.position?.(),
     neighbours: () => [...host.neighbours()], // copied, since the list is shared

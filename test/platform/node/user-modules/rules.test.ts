@@ -46,6 +46,15 @@ const stockIn = (folder: string, ...set: string[]) => resultIn(folder, "protocol
 const reboot = (memory: string) => `faults=[{ kind: down, who: all, at: 150 s, for: 1 s, memory: ${memory} }]`;
 
 describe("the built-in rules as a module", () => {
+  it("have stock's digest although they draw random numbers, which differ between nodes and seeds", () => {
+    const drawing = "shouldForward: (_, node) => node.record('u', node.random()) ?? true";
+    const folder = folderWith(drawing, "route: flood, forward: { kind: counter }");
+    const { digest, metrics } = resultIn(folder, LPL);
+    expect(digest).toBe(stockIn(folder, LPL).digest);
+    expect(metrics.recorded.u.max - metrics.recorded.u.min).toBeGreaterThan(0.5);
+    expect(resultIn(folder, LPL, "seed=other").metrics.recorded.u.max).not.toBe(metrics.recorded.u.max);
+  });
+
   it.each([
     ["route: tree"],
     ...["flood", "probabilistic", "counter", "fanout", "plumtree"].map((kind) => [`route: flood, forward: ${kind}`]),

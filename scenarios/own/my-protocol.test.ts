@@ -1,4 +1,4 @@
-import { hunt, loadScenario, run } from "resonance-sim";
+import { hunt, loadScenario, run, sweep } from "resonance-sim";
 import { expect, test } from "vitest";
 
 const SCENARIO = `${import.meta.dirname}/my-protocol.yaml`;
@@ -18,6 +18,18 @@ test("readings reach the gateway, and no rule of the network is broken", () => {
 test("a larger delta means fewer messages", () => {
   const sentWith = (delta: string) => resultWith(`protocols.my-protocol.delta=${delta}`).metrics.transmissions;
   expect(sentWith("10 Hz")).toBeLessThan(sentWith("2 Hz"));
+});
+
+// Both run on the same ten seeds. The test also fails if those leave the comparison undecided; more seeds then decide it.
+// Add limits of your own, such as "my-protocol: p90 latency <= 2 * mqtt-deadband".
+test("it delivers about as well as MQTT with a deadband", async () => {
+  const limits = ["my-protocol: pdr >= mqtt-deadband - 1 %"];
+  const { expectations, report } = await sweep(SCENARIO, { set: [`expect=${JSON.stringify(limits)}`], seeds: 10 });
+  const verdicts = report.sections.find(({ id }) => id === "expectations")!.lines.join("\n");
+  expect(
+    expectations!.every(({ outcome }) => outcome === "met"),
+    verdicts,
+  ).toBe(true);
 });
 
 // If a run fails, hunt throws with a report, and saves a minimal scenario in out/hunt.

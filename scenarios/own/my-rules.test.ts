@@ -1,13 +1,23 @@
-import { hunt, loadScenario, run } from "resonance-sim";
+import { hunt, loadScenario, run, sweep } from "resonance-sim";
 import { expect, test } from "vitest";
 
 const SCENARIO = `${import.meta.dirname}/my-rules.yaml`;
 
-test("it sends fewer messages than stock Resonance, and breaks no property", () => {
+test("it breaks no property", () => {
   const { protocols } = run(loadScenario(SCENARIO, { set: ["duration=30 min"] }), { isChecked: true }).result;
-  const { metrics, violations } = protocols["my-rules"]!;
-  expect(violations).toEqual([]);
-  expect(metrics.transmissions).toBeLessThan(protocols.stock!.metrics.transmissions);
+  expect(protocols["my-rules"]!.violations).toEqual([]);
+});
+
+// Both run on the same ten seeds. The test also fails if those leave the comparison undecided; more seeds then decide it.
+// Add limits of your own, such as "my-rules: lifetime >= 0.98 * stock".
+test("it delivers about as well as stock Resonance", async () => {
+  const limits = ["my-rules: pdr >= stock - 1 %"];
+  const { expectations, report } = await sweep(SCENARIO, { set: [`expect=${JSON.stringify(limits)}`], seeds: 10 });
+  const verdicts = report.sections.find(({ id }) => id === "expectations")!.lines.join("\n");
+  expect(
+    expectations!.every(({ outcome }) => outcome === "met"),
+    verdicts,
+  ).toBe(true);
 });
 
 // If a run fails, hunt throws with a report, and saves a minimal scenario in out/hunt.

@@ -24,6 +24,10 @@ const MANUAL_ASSERTIONS = /^## Assertions[\s\S]*?^```ts\n([\s\S]*?)^```/m.exec(
   read("docs/guides/custom-protocols.md"),
 )![1]!;
 
+const LOSSY_RULES = `import { defineRules } from "resonance-sim/models";
+export default defineRules({ summary: "It loses some of its own messages.",
+  outgoing(frame, node) { if (frame.origin !== node.name || node.random() >= 0.05) node.send(frame); } });`;
+
 describe("resonance new", () => {
   async function createProject(family: string): Promise<string> {
     const outer = project();
@@ -59,9 +63,18 @@ describe("resonance new", () => {
     writeFileSync(join(cwd, "manual.ts"), /```ts\n(.*?)```/s.exec(read("docs/guides/custom-rules.md"))![1]);
     expect(node(join(root, "node_modules/typescript/bin/tsc"))).toMatchObject({ status: 0, stdout: "" });
     const tests = join(cwd, "my-gossip.test.ts");
-    writeFileSync(tests, readFileSync(tests, "utf8").replace("runs: 200", "runs: 4, workers: 1"));
-    const report = node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat").stdout;
-    expect(report.match(/^(not )?ok/gm), report).toEqual(["ok", "ok"]);
+    writeFileSync(
+      tests,
+      readFileSync(tests, "utf8")
+        .replace("runs: 200", "runs: 4, workers: 1")
+        .replace("seeds: 10", "seeds: 5, workers: 1"),
+    );
+    const outcomesOf = (...filter: string[]) =>
+      node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat", ...filter).stdout;
+    const report = outcomesOf();
+    expect(report.match(/^(not )?ok/gm), report).toEqual(["ok", "ok", "ok"]);
+    writeFileSync(join(cwd, "my-gossip.ts"), LOSSY_RULES);
+    expect(outcomesOf("-t", "delivers")).toMatch(/^not ok .*delivers[\s\S]*Expectation not met/m);
   });
 
   it("writes a protocol whose types, tests and scenario work, as does the manual's code beside it", async () => {
@@ -75,14 +88,22 @@ describe("resonance new", () => {
     expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
     // Shortens the runs.
     const scenario = join(cwd, "my-gossip.yaml");
-    writeFileSync(scenario, readFileSync(scenario, "utf8").replace("duration: 1 h", "duration: 1 min"));
+    const written = readFileSync(scenario, "utf8");
+    writeFileSync(scenario, written.replace("duration: 1 h", "duration: 1 min"));
     const program = node("program.ts");
+    // The comparison with MQTT needs enough messages.
+    writeFileSync(scenario, written);
     expect(program.stderr).toBe("");
     expect(program.stdout).toContain("outcome");
     const tests = join(cwd, "my-gossip.test.ts");
-    writeFileSync(tests, readFileSync(tests, "utf8").replace("runs: 200", "runs: 4, workers: 1"));
+    writeFileSync(
+      tests,
+      readFileSync(tests, "utf8")
+        .replace("runs: 200", "runs: 4, workers: 1")
+        .replace("seeds: 10", "seeds: 3, workers: 1"),
+    );
     const report = node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat").stdout;
-    expect(report.match(/^(not )?ok/gm), report).toEqual(["ok", "ok", "ok"]);
+    expect(report.match(/^(not )?ok/gm), report).toEqual(["ok", "ok", "ok", "ok"]);
   });
 
   it.each([

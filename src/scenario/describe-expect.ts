@@ -10,7 +10,7 @@ export const expectSetting = setting({
   doc: "Assertions on the results; if one fails, commands end with exit code 1: [missedAlarms < 1 %, battery life > 2 years].",
   of: {
     type: "text",
-    doc: "A metric, a comparison and a value; protocols by name before a colon: `resonance: recovers within 5 min`.",
+    doc: "A metric, a comparison and a value; protocols by name before a colon: `resonance: recovers within 5 min`. The value may name another protocol: `lazy: lifetime >= 0.98 * stock`.",
   },
   maximumLength: MAX_EXPECTATIONS,
   optional: true,

@@ -19,7 +19,7 @@ export const verdictSetting = setting({
       doc: "Limits on the means of other metrics: [error <= 0.5 °C, pdr >= 95 %]. A sweep chooses each protocol's best setting within them, and confirms it on fresh seeds. They change no exit code.",
       of: {
         type: "text",
-        doc: "A metric, a comparison and a value, as in expect; or accuracy >= best - 2 %, in percentage points below the best setting.",
+        doc: "A metric, a comparison and a value, as in expect. The value may name another protocol, or the best setting: `lazy: pdr >= stock - 1 %`, `accuracy >= best - 2 %`.",
       },
       maximumLength: MAX_LIMITS,
       optional: true,

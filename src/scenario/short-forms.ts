@@ -98,6 +98,8 @@ export function expandSite(root: MutableSettings): void {
       delete root.channel;
   }
   if (root.expect !== undefined) root.expect = expandExpect(root.expect);
+  if (isSettings(root.verdict) && Array.isArray(root.verdict.require))
+    root.verdict = { ...root.verdict, require: expandExpect(root.verdict.require) };
   inferGateways(root);
   inferRadio(root);
   inferListening(root);

@@ -7,6 +7,7 @@ import { DOWNTIME, isRecorded } from "../metrics/registry.ts";
 import type { CheckedExpectation, FoundValue } from "../result/result.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
 import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
+import { BEST, subtractReference } from "./parse-reference.ts";
 import { findLackingMultiple } from "./short-runs.ts";
 
 /** Whether a value satisfies a comparison with a limit. */
@@ -18,8 +19,30 @@ export const HOLDS: { readonly [comparison in ComparisonOperator]: (value: numbe
   "=": (value, limit) => value === limit,
 };
 
-/** Evaluates an expectation on one run's metrics. An unknown metric does not meet it. */
-export function evaluateExpectation(expected: Expectation, metrics: object): FoundValue {
+/**
+ * Evaluates an expectation on one run's metrics. An unknown metric does not meet it.
+ * @param rivals the metrics of the protocols on the same seed, for an expectation that names one
+ */
+export function evaluateExpectation(expected: Expectation, metrics: object, rivals: RunsByName = {}): FoundValue {
+  const { reference, ...absolute } = expected;
+  if (reference === undefined) return evaluateAbsolute(expected, metrics);
+  const own = evaluateAbsolute(absolute, metrics, false);
+  if (own.value === null) return own;
+  const values = Object.entries(rivals).flatMap(([name, rival]) =>
+    reference.name === name || (reference.name === BEST && !rival.readsTruth)
+      ? (evaluateAbsolute(absolute, rival.metrics, false).value ?? [])
+      : [],
+  );
+  if (values.length === 0) return { isMet: false, value: null, why: `${reference.name} has no value` };
+  const other = expected.comparison.startsWith(">") ? Math.max(...values) : Math.min(...values);
+  const isMet = HOLDS[expected.comparison](subtractReference(own.value, other, reference), expected.limit);
+  return { isMet, value: own.value, limit: reference.factor * other + expected.limit };
+}
+
+type RunsByName = { readonly [name: string]: { readonly metrics: object; readonly readsTruth?: boolean } };
+
+/** @param isJudged false if only the value is wanted, which a short run has too */
+function evaluateAbsolute(expected: Expectation, metrics: object, isJudged = true): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
   const nominal = metric.paths
     // A misspelt name must not pass as a count of zero.
@@ -43,21 +66,28 @@ export function evaluateExpectation(expected: Expectation, metrics: object): Fou
   const bound = { metric: metric.paths[0], comparison, value: (limit * unit.times) / unit.per };
   const isMet = HOLDS[comparison](actual, bound.value);
   const multiple = findLackingMultiple((path) => metricValue(metrics, path) ?? Number.NaN, bound, isMet);
-  if (multiple !== undefined)
+  if (isJudged && multiple !== undefined)
     return { isMet: false, value: null, why: whyTooShort(bound.metric, multiple), isTooShort: true };
   return { isMet, value: (actual * unit.per) / unit.times, ...(isAtWorst && { isAtWorst }) };
+}
+
+/** Whether a limit holds a protocol to it. No protocol is compared with itself by name. */
+export function appliesTo({ about, reference }: Pick<Expectation, "about" | "reference">, protocol: string): boolean {
+  return (about?.includes(protocol) ?? true) && (reference?.name !== protocol || protocol === BEST);
 }
 
 /** Checks all expectations, omitting those that apply to none of the run's protocols. */
 export function checkExpectations(
   expectations: readonly Expectation[],
-  protocols: { readonly [name: string]: { readonly metrics: object } },
+  protocols: RunsByName,
 ): readonly CheckedExpectation[] {
   return expectations.flatMap((expectation) => {
-    const { text, about, limit, unit } = expectation;
-    const names = Object.keys(protocols).filter((name) => about?.includes(name) ?? true);
+    const { text, limit, unit } = expectation;
+    const names = Object.keys(protocols).filter((name) => appliesTo(expectation, name));
     if (names.length === 0) return [];
-    const values = names.map((name) => [name, evaluateExpectation(expectation, protocols[name].metrics)] as const);
+    const values = names.map(
+      (name) => [name, evaluateExpectation(expectation, protocols[name].metrics, protocols)] as const,
+    );
     const isMet = values.every(([, value]) => value.isMet);
     return [{ text, isMet, limit, unit: unit.word, protocols: Object.fromEntries(values) }];
   });

@@ -1,6 +1,7 @@
 /**
  * Parses a scenario's `expect` entries:
  * [PROTOCOL, … :] METRIC COMPARISON VALUE [in SHARE of seeds]
+ * [PROTOCOL, … :] METRIC COMPARISON [FACTOR *] PROTOCOL [± VALUE]
  * [PROTOCOL, … :] recovers within TIME [in SHARE of seeds]
  */
 
@@ -8,7 +9,14 @@ import { joinList } from "../../../models/base/text-format.ts";
 import { describeValue, didYouMean, excerpt, type InvalidValue } from "../../scenario/value-error.ts";
 import { QuestionError } from "../input-error.ts";
 import { operandsOf, splitGroupPath } from "../metrics/metric-columns.ts";
-import { findMetric, isAbsoluteError, isNamedCounter, metricParts, suggestMetric } from "../metrics/registry.ts";
+import {
+  describeMetric,
+  findMetric,
+  isAbsoluteError,
+  isNamedCounter,
+  metricParts,
+  suggestMetric,
+} from "../metrics/registry.ts";
 import { expectedMetric, type NamedMetric, RECOVERY } from "./expected-metric.ts";
 import {
   bareErrorProblem,
@@ -18,6 +26,7 @@ import {
   type UnitWord,
   writtenUnit,
 } from "./parse-amount.ts";
+import { BEST, type Reference, splitReference } from "./parse-reference.ts";
 
 export type ComparisonOperator = "<" | "<=" | ">" | ">=" | "=";
 
@@ -33,8 +42,9 @@ export interface Expectation {
   /** Whether the count is compared as a share of its total. */
   readonly isShare: boolean;
   readonly comparison: ComparisonOperator;
-  /** In the unit written. */
+  /** In the unit written. With a reference, it is added to that. */
   readonly limit: number;
+  readonly reference?: Reference;
   readonly unit: UnitWord;
   /** The fraction of a sweep's seeds in which it must hold. */
   readonly worlds: number;
@@ -71,6 +81,7 @@ const RECOVERS = /^recovers?\s+within\s+(.*)$/iu;
 export const SEED_SHARE_SUFFIX =
   /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+)?(?:seeds|worlds|runs)$/iu;
 const EXAMPLE = "such as missedAlarms < 1 %, or recovers within 5 min";
+const RELATIVE_HINT = "to compare with a protocol, write stock - 1 % or 0.98 * stock, with its name for stock";
 
 /** An error with the offending part of the text. */
 export type ExpectationError = InvalidValue & {
@@ -97,7 +108,29 @@ export function readExpectation(text: string, protocols?: readonly string[]): Ex
     return { found: `${share![1]} % of seeds`, expected: "a share above 0 % and below 100 %", hint };
   }
   const parsed = readClaim(share === null ? claim : claim.slice(0, share.index));
-  return "expected" in parsed ? parsed : { text, about, claim, ...parsed, worlds: seedShare };
+  if ("expected" in parsed) return parsed;
+  const { name } = parsed.reference ?? {};
+  if (name !== undefined && share !== null) {
+    const hint = "remove the share of seeds";
+    return { found: describeValue(claim), expected: "a comparison of means, since it names another protocol", hint };
+  }
+  return referenceError(name, about, protocols) ?? { text, about, claim, ...parsed, worlds: seedShare };
+}
+
+/** Validates the protocol that a limit is measured from. */
+function referenceError(
+  name: string | undefined,
+  about: readonly string[] | undefined,
+  protocols: readonly string[] | undefined,
+): ExpectationError | undefined {
+  if (name === undefined || name === BEST || protocols === undefined) return undefined;
+  const found = describeValue(name);
+  if (protocols.includes(name))
+    return (about ?? protocols).some((own) => own !== name)
+      ? undefined
+      : { found, expected: "another protocol than the one that is limited" };
+  const hint = didYouMean(name, protocols);
+  return { found, expected: `a value, ${BEST}, or a protocol: ${joinList(protocols, "or")}`, ...(hint && { hint }) };
 }
 
 function parseProtocolNames(text: string): readonly string[] | undefined {
@@ -114,7 +147,7 @@ function unknownProtocol(name: string, protocols: readonly string[]): Expectatio
   };
 }
 
-type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "unit" | "ambiguity">;
+type Claim = Pick<Expectation, "metric" | "isShare" | "comparison" | "limit" | "unit" | "reference" | "ambiguity">;
 
 function readClaim(claim: string): Claim | ExpectationError {
   const recovers = RECOVERS.exec(claim);
@@ -128,7 +161,33 @@ function readClaim(claim: string): Claim | ExpectationError {
   const metric = resolveMetric(name);
   if ("expected" in metric) return metric;
   const comparison = COMPARISONS[match[0].toLowerCase()];
-  return buildClaim(metric, comparison, claim.slice(match.index + match[0].length), name);
+  const value = claim.slice(match.index + match[0].length).trim();
+  const relative = splitReference(value);
+  if (relative === undefined) return buildClaim(metric, comparison, value, name);
+  // Both sides are nominal values, so that they are of one kind.
+  const { atWorst: _, ...nominal } = metric;
+  const parsed = buildClaim(nominal, comparison, relative.amount ?? zeroOf(metric, name), name);
+  if ("expected" in parsed) return parsed;
+  const signed = { ...parsed, limit: relative.sign * parsed.limit, reference: relative.reference };
+  return bestError(signed, claim) ?? signed;
+}
+
+/** No distance from a reference, in the unit that tables give the metric. */
+function zeroOf({ unit, withoutAny, paths }: NamedMetric, name: string): string {
+  const isPercent = writtenUnit(name, "", paths[0], unit) === "share" || withoutAny !== undefined;
+  return `0 ${isPercent ? "%" : unit}`;
+}
+
+/** Refuses a limit that not even the best could meet, or that any share meets. */
+function bestError({ metric, comparison, limit, unit, reference }: Claim, claim: string): ExpectationError | undefined {
+  if (reference?.name !== BEST) return undefined;
+  const isLower = comparison.startsWith(">");
+  const { better = isLower ? "more" : "less" } = describeMetric(metric.paths[0]);
+  const slacks = [(limit * unit.times) / unit.per, reference.factor - 1].map((slack) => (isLower ? -slack : slack));
+  const isBelowOne = metric.unit !== "share" || slacks[0] < 1;
+  if (comparison !== "=" && isLower === (better === "more") && Math.min(...slacks) >= 0 && isBelowOne) return undefined;
+  const expected = "a distance from the best, such as accuracy >= best - 2 % or latency <= 1.5 * best";
+  return { found: describeValue(claim), expected };
 }
 
 function buildClaim(
@@ -147,7 +206,10 @@ function buildClaim(
   const nameHasUnit = metric.unit === "B" || metric.paths.includes(name);
   const parsed = readAmount(text, writtenUnit(name, text, metric.paths[0], metric.unit), isCounted, nameHasUnit);
   const bare = bareErrorProblem(name, text, metric.paths[0]);
-  if ("expected" in parsed) return { found: describeValue(text), ...(bare ?? parsed) };
+  if ("expected" in parsed) {
+    const namesProtocol = /^[a-z]|[*×]|\sof\s/iu.test(text);
+    return { found: describeValue(text), ...(namesProtocol && { hint: RELATIVE_HINT }), ...(bare ?? parsed) };
+  }
   const { amount, unit } = parsed;
   const ambiguity = bare && { ambiguity: { found: describeValue(text), ...bare } };
   return {
@@ -251,7 +313,7 @@ export function parseExpectations(texts: readonly string[] = []): readonly Expec
 }
 
 /** A stored limit is never skipped, since a conclusion without it would be another one. */
-export function requireReadable<Parsed extends Expectation>(parsed: Parsed | ExpectationError): Parsed {
+function requireReadable(parsed: Expectation | ExpectationError): Expectation {
   if (!("expected" in parsed)) return parsed;
   throw new QuestionError(
     `These results have a limit or an expectation that cannot be read: found ${parsed.found}, expected ${parsed.expected}. Open them with the version that wrote them, or simulate them again.`,

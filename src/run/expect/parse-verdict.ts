@@ -11,10 +11,11 @@ import {
   type Expectation,
   type ExpectationError,
   groupError,
+  parseExpectations,
   readExpectation,
-  requireReadable,
   SEED_SHARE_SUFFIX,
 } from "./parse-expectation.ts";
+import { BEST } from "./parse-reference.ts";
 
 /** These objectives fall back on another metric where theirs has no meaning. */
 const COST_OBJECTIVES = ["battery-life", "energy"];
@@ -66,58 +67,61 @@ function readObjective(by: string): StatedObjective | ExpectationError {
   return { found: describeValue(by), expected: "a metric with a direction", hint: `write min ${name} or max ${name}` };
 }
 
+/** What a relative limit may name. */
+interface Rivals {
+  /** Default: any name is accepted, and a limit whose protocol did not run stays undecided. */
+  readonly protocols?: readonly string[] | undefined;
+  readonly isTuned?: boolean;
+}
+
+/** The protocols of a selection, or of a stored scenario, may lack one that a limit names. */
+export function rivalsOf({ settings, written, replacesProtocols }: Scenario): Rivals {
+  const isComplete = !replacesProtocols && written.resolved !== true;
+  return { protocols: isComplete ? Object.keys(settings.protocols) : undefined, isTuned: written.tune !== undefined };
+}
+
 /** Validates the objective and the limits against the scenario's named groups; an error has its path within `verdict`. */
 export function verdictErrors(
   { by, require = [] }: NonNullable<Settings["verdict"]>,
   groups: readonly string[],
   sensorUnit?: string,
+  rivals: Rivals = {},
 ): readonly (ExpectationError & { readonly path: readonly (string | number)[] })[] {
   const objective = by === undefined ? undefined : readObjective(by);
   const objectiveError = objective && ("expected" in objective ? objective : groupError(objective.metric, groups));
   const limitErrors = require.flatMap((text, index) => {
-    const error = limitError(text, groups, sensorUnit);
+    const error = limitError(text, groups, sensorUnit, rivals);
     return error === undefined ? [] : { ...error, path: ["require", index] };
   });
   return [...(objectiveError ? [{ ...objectiveError, path: ["by"] }] : []), ...limitErrors];
 }
 
-/** An entry of `require`. With `isBelowBest`, its `limit` is the distance from the best accuracy. */
-export type StatedLimit = Expectation & { readonly isBelowBest?: true };
-
-const BEST = /(?<=[\s<>=≤≥])best(?![\w.])\s?/iu;
-
 /**
  * Parses limits that were validated when their scenario was loaded.
  * @throws {QuestionError} for a stored one that cannot be read
  */
-export function parseLimits(texts: readonly string[] = []): readonly StatedLimit[] {
-  return texts.map((text) => requireReadable(readLimit(text)));
-}
-
-function readLimit(text: string): StatedLimit | ExpectationError {
-  const absolute = readExpectation(text);
-  if (!("expected" in absolute) || !BEST.test(text)) return absolute;
-  const [start, ...rest] = text.split(BEST);
-  const distance = /^[-−–](.*)$/u.exec(rest.join().trim())?.[1] ?? "";
-  const parsed = readExpectation(`${start} ${distance}`);
-  if (!("expected" in parsed) && parsed.metric.paths[0] === "accuracy" && parsed.comparison.startsWith(">")) {
-    const share = (parsed.limit * parsed.unit.times) / parsed.unit.per;
-    if (share >= 0 && share < 1) return { ...parsed, text, isBelowBest: true };
-  }
-  const hint = "give other limits as values";
-  return { found: describeValue(text), expected: "a relative limit of the form accuracy >= best - 2 %", hint };
+export function parseLimits(texts: readonly string[] = []): readonly Expectation[] {
+  return parseExpectations(texts);
 }
 
 function limitError(
   text: string,
   groups: readonly string[],
   sensorUnit: string | undefined,
+  { protocols, isTuned }: Rivals,
 ): ExpectationError | undefined {
-  const parsed = readLimit(text);
+  const parsed = readExpectation(text, protocols);
   if ("expected" in parsed) return parsed;
   const found = describeValue(text);
-  if (parsed.about !== undefined)
+  const { about, reference } = parsed;
+  if (about !== undefined && reference === undefined)
     return { found, expected: "a limit for all protocols", hint: "remove the names, or move it to expect" };
+  if (isTuned && reference !== undefined && (reference.name !== BEST || about !== undefined))
+    return {
+      found,
+      expected: "a limit without protocols' names, since tune searches each protocol alone",
+      hint: "write a value, or move it to expect",
+    };
   if (SEED_SHARE_SUFFIX.test(parsed.claim))
     return {
       found,

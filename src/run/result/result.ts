@@ -81,6 +81,8 @@ export interface FoundValue {
   /** In the expectation's unit. `null` if unknown, with the reason in `why`; in JSON also for infinity. */
   readonly value: number | null;
   readonly why?: string;
+  /** For an expectation that names another protocol: the limit that results from that one's value; in JSON `null` for infinity. */
+  readonly limit?: number | null;
   /** Present if the run is too short to judge it. */
   readonly isTooShort?: true;
   /** Present if the value is the worst-case end of a range, which a lower limit is checked against. */

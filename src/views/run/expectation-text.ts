@@ -1,7 +1,8 @@
 /** Formats the outcome of a scenario's expectations, one sentence each. */
 
-import { count, formatShare, formatShareFigure } from "../../../models/base/number-format.ts";
+import { count, formatCountOf, formatShare, formatShareFigure } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
+import { isAbsoluteError } from "../../run/metrics/registry.ts";
 import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result/result.ts";
 import {
   type ExpectedOfArm,
@@ -11,6 +12,7 @@ import {
 } from "../../study/conclusion/index.ts";
 import { metricNoun } from "../conclusion/entry-text.ts";
 import { type Titled, titleOrKey } from "../protocols/arm-names.ts";
+import { columnFor } from "../protocols/metric-column.ts";
 import { formatSeeds } from "../protocols/metric-text.ts";
 import type { SettingNames } from "../study/setting-names.ts";
 
@@ -47,12 +49,16 @@ function worstCaseNoun({ text }: { readonly text: string }): string {
   return path.includes("lifeAtWorstDays") ? "worst-case lifetime" : metricNoun(path);
 }
 
-function formatValue({ value, why }: FoundValue, { limit, unit }: CheckedExpectation): string {
+function formatValue({ value, why, limit: relative }: FoundValue, { limit, unit }: CheckedExpectation): string {
   if (why !== undefined) return `not known, since ${why}`;
   // Stored results represent infinity as `null`.
-  return value === null || !Number.isFinite(value)
-    ? "without end"
-    : `${formatNearLimit(value, limit)}${unit && ` ${unit}`}`;
+  const format = (number: number | null, near: number | null): string =>
+    number === null || !Number.isFinite(number)
+      ? "without end"
+      : `${formatNearLimit(number, near ?? Number.POSITIVE_INFINITY)}${unit && ` ${unit}`}`;
+  return relative === undefined
+    ? format(value, limit)
+    : `${format(value, relative)} against a limit of ${format(relative, value)}`;
 }
 
 /** Formats a value with enough digits to show which side of the limit it is on: 1.0003, not 1. */
@@ -79,12 +85,52 @@ export function studyExpectationLines(
 ): readonly string[] {
   return expectations.map((expectation) => {
     const { outcome, text, wanted, protocols } = expectation;
+    if (expectation.relative !== undefined) return formatRelative(expectation, words, study);
     const deciding = protocols.filter((arm) => arm.outcome === outcome).toSorted((a, b) => a.share.low - b.share.low);
     const groups = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
     const clauses = groups.slice(0, GROUPS_MAX).map((arms) => formatPassCounts(arms, expectation, words, study));
     const left = groups.length > clauses.length ? ["and others"] : [];
     return `Expectation ${OUTCOMES[outcome]} in ${formatShare(wanted)} of seeds: ${text} (${[...clauses, ...left].join("; ")}).${formatSeedsNeeded(expectation)}`;
   });
+}
+
+/** "Expectation met: lazy: pdr >= stock - 1 % (lazy − stock: −0.2 points, 95 % CI −0.6 to 0.2, 20 paired seeds)." */
+function formatRelative(expectation: StudyExpectation, words: Pick<SettingNames, "list">, study: Titled): string {
+  const { outcome, text, protocols, unit: written } = expectation;
+  const { metric, factor, offset } = expectation.relative!;
+  const distance = ({ difference }: ExpectedOfArm): number => Math.abs((difference?.mean ?? offset) - offset);
+  const deciding = protocols
+    .filter((arm) => arm.outcome === outcome)
+    .toSorted((a, b) => distance(a) - distance(b) || 0);
+  const clauses = deciding.slice(0, GROUPS_MAX).map((arm) => {
+    const { difference, baseline, why } = arm;
+    const name = armName(arm, words, study);
+    if (difference === undefined) return `${name}: ${why}`;
+    const { mean, interval, n } = difference;
+    const column = columnFor(metric, [Math.abs(mean)]);
+    const { unit, perBase } = written === "%" || column.unit === "%" ? { unit: "points", perBase: 100 } : column;
+    const format = (value: number): string => formatRange([value * perBase], offset * perBase).replace(/^-/u, "−");
+    const other = `${factor === 1 ? "" : `${factor} × `}${titleOrKey(study, baseline!)}`;
+    const range = interval ? `, 95 % CI ${format(interval.low)} to ${format(interval.high)}` : "";
+    return `${name} − ${other}: ${`${format(mean)} ${isAbsoluteError(metric) ? written : unit}`.trim()}${range}, ${formatCountOf(n, "paired seed")}`;
+  });
+  const left = deciding.length > clauses.length ? ["and others"] : [];
+  const more = seedsToDecide(expectation);
+  const advice = more === undefined ? "" : ` Try --seeds ${more + Math.max(...protocols.map(({ worlds }) => worlds))}.`;
+  const isExact =
+    outcome === "open" &&
+    offset === 0 &&
+    factor === 1 &&
+    deciding.some(({ difference }) => difference?.interval && difference.mean === 0);
+  const margin = isExact
+    ? " No number of seeds shows that two shares are equal, so allow a distance, such as 1 %."
+    : "";
+  return `Expectation ${OUTCOMES[outcome]}: ${text} (${[...clauses, ...left].join("; ")}).${advice}${margin}`;
+}
+
+function armName({ protocol, settings }: ExpectedOfArm, words: Pick<SettingNames, "list">, study: Titled): string {
+  const list = words.list(settings);
+  return titleOrKey(study, protocol) + (list === "" ? "" : ` (${list})`);
 }
 
 /** A sentence, with a leading space, on the total seeds needed if all pass; "" if already decided or any seed failed. */
@@ -104,10 +150,7 @@ function formatPassCounts(
 ): string {
   const { limit, unit } = expectation;
   const { holds, worlds, share } = arms[0];
-  const names = arms.slice(0, NAMES_MAX).map(({ protocol, settings }) => {
-    const list = words.list(settings);
-    return titleOrKey(study, protocol) + (list === "" ? "" : ` (${list})`);
-  });
+  const names = arms.slice(0, NAMES_MAX).map((arm) => armName(arm, words, study));
   const left = arms.length - names.length;
   const armList = joinList(left > 0 ? [...names, `${count(left)} more`] : names);
   if (worlds === 0) return `not simulated with ${armList}`;

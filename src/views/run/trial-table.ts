@@ -26,7 +26,7 @@ const NOTHING_TO_TRY =
 
 /** The limits that the scenario writes as values, which a single run can miss. */
 export function statedLimits({ isAsked, rule }: Decision): readonly Limit[] {
-  return isAsked ? rule.question.limits.filter(({ isMatched, isRelative }) => !isMatched && !isRelative) : [];
+  return isAsked ? rule.question.limits.filter(({ isMatched, relation }) => !isMatched && !relation) : [];
 }
 
 /** An answer for each protocol that was tried; none if the run was made without trials. */

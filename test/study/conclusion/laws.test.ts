@@ -281,12 +281,14 @@ describe("a limit relative to the best accuracy", () => {
   it.each([
     ["accuracy ≥ best − 2%", 0],
     ["accuracy at least best-0.02", 0],
-    ["pdr >= best - 2 %", 1],
+    ["pdr >= best - 2 %", 0],
+    ["latency <= 1.5 * best", 0],
+    ["latency <= 0.5 * best", 1],
     ["accuracy <= best - 2 %", 1],
     ["accuracy >= best + 2 %", 1],
     ["accuracy >= best - 2", 1],
     ["accuracy >= best - 200 %", 1],
-    ["resonance: accuracy >= best - 2 %", 1],
+    ["resonance: accuracy >= best - 2 %", 0],
   ])("written as %s has %i errors", (text, errors) => {
     expect(verdictErrors({ require: [text] }, [])).toHaveLength(errors);
   });

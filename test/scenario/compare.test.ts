@@ -58,7 +58,12 @@ describe("compare", () => {
       "mqtt-deadband": { delta: 1, payload: "binary" },
       "mqtt-sn": { delta: 1, qos: -1, payload: "binary" },
       resonance: { vector: "binary", alignment: "off", phase: "off", encoder: { dimensions: 220 } },
-      "resonance-full": { route: "flood", framing: "v-frame", radio: { listening: { phase: "steered" } } },
+      "resonance-full": {
+        route: "flood",
+        framing: "v-frame",
+        alignment: { encoders: 3 },
+        radio: { listening: { phase: "steered" } },
+      },
     });
     expect(filterOf(protocols.resonance)).toEqual({ deadband: expect.closeTo(1), steps: expect.closeTo(5.5) });
     expect(filterOf(protocols["resonance-full"])).toEqual({ deadband: expect.closeTo(1), steps: expect.closeTo(2.5) });

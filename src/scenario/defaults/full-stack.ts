@@ -8,20 +8,24 @@ import { profileOf } from "../protocol-profile.ts";
 import { parseQuantity, printQuantity } from "../quantity.ts";
 import { isSettings, sectionOf, valueAt, withValue } from "../shape.ts";
 import { kindOf } from "../short-forms.ts";
+import { encoderOf } from "./deadband-threshold.ts";
 import { steerableRoles } from "./derive.ts";
-import { hasPart, type Row, type Site } from "./site.ts";
+import { encodesLevels, hasPart, type Row, type Site } from "./site.ts";
 
 /** Our choices: quick searches would crowd out the anchors, and clocks of ±20 ppm with a learnt rate hold the lock for this long. */
 const PHASE_ROUNDS_US = { search: 30 * US_PER_S, beacon: 300 * US_PER_S };
 /** The filter, gossip, V-Frames, alignment and phase locking. */
 const PARTS = 5;
+/** Our choice: a site has a few makes of device. */
+const ENCODERS = 3;
 
 export function deriveFullStacks(site: Site): void {
   const current = ({ name }: Row): Row => site.rows.find((row) => row.name === name)!;
   for (const row of site.rows.filter(({ kind }) => profileOf(kind).takesAllParts)) {
     // A row that is only its kind's name gets a mapping.
     if (row.entry.kind === undefined) setSilently(site, row, "kind", row.kind);
-    for (const derive of [deriveFlood, deriveAnchors, deriveLock, deriveTitle]) derive(site, current(row));
+    for (const derive of [deriveFlood, deriveEncoders, deriveAnchors, deriveLock, deriveTitle])
+      derive(site, current(row));
   }
 }
 
@@ -45,6 +49,13 @@ function deriveFlood(site: Site, row: Row): void {
   const { nodes } = site.settings;
   if (site.audience.who === "sink" && nodes.gateways !== 0 && !surveySources(site.settings).hasDestinations)
     site.fill([...path, "forward", "gatewayEcho"], true, "only gateways subscribe, so their echo can end the flood");
+}
+
+/** Only encoders of levels are known here to be rotated copies. Trained ones differ by themselves. */
+function deriveEncoders(site: Site, { name, entry }: Row): void {
+  const encoder = encoderOf(entry, site.root);
+  if (isSettings(entry.alignment ?? {}) && (encoder === undefined || encodesLevels(sectionOf(encoder))))
+    site.fill(["protocols", name, "alignment", "encoders"], ENCODERS, "different encoders are what alignment is for");
 }
 
 function deriveAnchors(site: Site, { name, entry }: Row): void {

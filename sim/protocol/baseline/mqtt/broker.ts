@@ -1,6 +1,7 @@
 /** An MQTT 3.1.1 broker with its connections, sessions and retained messages. It does no I/O itself and no authentication. */
 
 import { copyBytes } from "../../../../models/base/byte-tags.ts";
+import { xxh3Hex } from "../../../../models/base/hashes.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import { type Bridge, type BridgeEvent, type BrokerSummary, mergeFilters } from "./bridge.ts";
@@ -91,7 +92,7 @@ interface SessionState {
   readonly stream: number;
   readonly subscriptions: readonly Subscription[];
   readonly outbox: PlainData;
-  readonly received: readonly number[];
+  readonly received: readonly (readonly [messageId: number, content: string])[];
 }
 
 type NewSession = Pick<SessionState, "clientId" | "cleanSession" | "stream"> & Partial<SessionState>;
@@ -107,8 +108,8 @@ class BrokerSession {
   /** The current connection, or {@link NO_STREAM}. */
   stream: number;
   readonly subscriptions: SubscriptionSet;
-  /** IDs of QoS 2 messages awaiting PUBREL. */
-  readonly received = new Set<number>();
+  /** The QoS 2 messages awaiting PUBREL: by ID, their {@link contentKey}. */
+  readonly received: Map<number, string>;
 
   constructor({ clientId, cleanSession, stream, ...saved }: NewSession, limits: OutboxLimits) {
     this.clientId = clientId;
@@ -116,7 +117,7 @@ class BrokerSession {
     this.stream = stream;
     this.outbox = new Outbox(limits, saved.outbox);
     this.subscriptions = new SubscriptionSet(saved.subscriptions);
-    for (const messageId of saved.received ?? []) this.received.add(messageId);
+    this.received = new Map(saved.received);
   }
 
   snapshot(): SessionState {
@@ -131,6 +132,14 @@ class BrokerSession {
       received: [...this.received],
     };
   }
+}
+
+/**
+ * Tells a copy of a message from another with the same ID, as from a client that has rebooted into its old session (Mosquitto,
+ * handle_publish.c: `handle__accepted_publish`).
+ */
+function contentKey({ topic, payload }: PublishPacket): string {
+  return xxh3Hex([payload]) + topic;
 }
 
 /** Above the session limit, evicts the oldest disconnected session. */
@@ -246,12 +255,17 @@ export class Broker {
     return [...this.#connections.values()].filter(({ clientId }) => clientId !== null).length;
   }
 
-  /** At boot, drops old connections but keeps persistent sessions. Wills are discarded, since the clients did not fail. */
+  /**
+   * At boot, drops old connections but keeps persistent sessions, and publishes the wills that the failure deferred (clause 3.1.2.5). With
+   * other brokers it discards them, since their clients may have moved.
+   */
   start(): void {
+    const wills = this.#port.bridge ? [] : [...this.#connections.values()].flatMap(({ will }) => will ?? []);
     for (const [stream, connection] of [...this.#connections]) {
       connection.will = null;
       this.onClose(stream);
     }
+    for (const will of wills) this.#dispatch(will);
     this.#timerAtUs = Number.POSITIVE_INFINITY;
     this.#port.bridge?.send({ kind: "started", gateway: this.#port.bridge.gateway });
   }
@@ -366,12 +380,12 @@ export class Broker {
         this.#send(stream, { cmd: "pubcomp", messageId: packet.messageId });
         return true;
       case "pubrec":
-        session.outbox.onPubrec(packet.messageId);
+        if (!session.outbox.acknowledge(packet)) return false;
         this.#send(stream, { cmd: "pubrel", messageId: packet.messageId });
         return true;
       case "puback":
       case "pubcomp":
-        session.outbox.acknowledge(packet.messageId);
+        if (!session.outbox.acknowledge(packet)) return false;
         this.#flush(session, connection);
         return true;
       case "subscribe":
@@ -426,8 +440,9 @@ export class Broker {
   #handlePublish(stream: number, session: BrokerSession, packet: PublishPacket): void {
     const { topic, payload, qos, retain, messageId } = packet;
     // Clause 4.3.3: a QoS 2 message is dispatched once.
-    const isNew = qos < 2 || !session.received.has(messageId);
-    if (qos === 2) session.received.add(messageId);
+    const content = qos === 2 ? contentKey(packet) : undefined;
+    const isNew = content === undefined || session.received.get(messageId) !== content;
+    if (content !== undefined) session.received.set(messageId, content);
     if (qos > 0) this.#send(stream, { cmd: qos === 1 ? "puback" : "pubrec", messageId });
     if (isNew) this.#dispatch({ topic, payload, qos, ...(retain && { retain }) });
   }

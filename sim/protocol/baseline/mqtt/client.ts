@@ -1,7 +1,7 @@
 /**
  * An MQTT 3.1.1 client state machine, driven by stream and timer events; all I/O goes through a {@link ClientPort}.
  * After a lost connection it reconnects with randomised exponential back-off and resends unacknowledged messages with DUP. Clause 4.4
- * requires that for persistent sessions; MQTT.js and Eclipse Paho do it for clean ones too.
+ * requires that for persistent sessions; MQTT.js, Eclipse Paho and libmosquitto do it for clean ones too.
  * If nothing is queued it republishes its state, as ESPHome does (mqtt_client.cpp, `check_connected`): the last QoS 0 message may be lost,
  * or the broker may have restarted.
  */
@@ -81,7 +81,7 @@ type ClientState = {
   readonly attempts: number;
   readonly lastSentUs: number;
   readonly lastHeardUs: number;
-  readonly awaitsPingresp: boolean;
+  readonly pingedUs: number | null;
   readonly pending: Uint8Array;
   readonly backlog: Uint8Array;
   readonly outbox: PlainData;
@@ -108,7 +108,8 @@ export class ClientSession {
   #attempts = 0;
   #lastSentUs = 0;
   #lastHeardUs = 0;
-  #awaitsPingresp = false;
+  /** When the oldest unanswered PINGREQ was sent. */
+  #pingedUs: number | null = null;
   /** IDs of incoming QoS 2 messages awaiting PUBREL. Created on demand, since most clients only publish. */
   #received: Set<number> | undefined;
 
@@ -122,7 +123,7 @@ export class ClientSession {
     this.#attempts = saved.attempts;
     this.#lastSentUs = saved.lastSentUs;
     this.#lastHeardUs = saved.lastHeardUs;
-    this.#awaitsPingresp = saved.awaitsPingresp;
+    this.#pingedUs = saved.pingedUs;
     if (saved.received.length > 0) this.#received = new Set(saved.received);
     this.#decoder = new PacketDecoder(saved.pending);
     this.#backlog = new WriteBacklog(saved.backlog);
@@ -225,7 +226,7 @@ export class ClientSession {
       attempts: this.#attempts,
       lastSentUs: this.#lastSentUs,
       lastHeardUs: this.#lastHeardUs,
-      awaitsPingresp: this.#awaitsPingresp,
+      pingedUs: this.#pingedUs,
       pending: this.#decoder.pending,
       backlog: this.#backlog.bytes,
       outbox: this.#outbox.snapshot(),
@@ -245,16 +246,16 @@ export class ClientSession {
         this.#send({ cmd: "pubcomp", messageId: packet.messageId });
         return true;
       case "pubrec":
-        this.#outbox.onPubrec(packet.messageId);
+        if (!this.#outbox.acknowledge(packet)) return false;
         this.#send({ cmd: "pubrel", messageId: packet.messageId });
         return true;
       case "puback":
       case "pubcomp":
-        // A stray acknowledgement, e.g. from an earlier connection, is harmless.
-        if (this.#outbox.acknowledge(packet.messageId)) this.#flush();
+        if (!this.#outbox.acknowledge(packet)) return false;
+        this.#flush();
         return true;
       case "pingresp":
-        this.#awaitsPingresp = false;
+        this.#pingedUs = null;
         return true;
       case "suback":
         return true;
@@ -292,7 +293,11 @@ export class ClientSession {
       const some = subscriptions.slice(first, first + FILTERS_PER_SUBSCRIBE);
       this.#send({ cmd: "subscribe", messageId: this.#outbox.allocateMessageId(), subscriptions: some });
     }
-    if (keepAliveUs > 0) this.#port.startTimer(CLIENT_TIMERS.keepAlive, heartbeatDelayUs(this.#port, keepAliveUs));
+    if (keepAliveUs > 0) {
+      // The interval began with the last packet, which may be CONNECT (clause 3.1.2.10).
+      const leftUs = Math.max(1, this.#lastSentUs + keepAliveUs - this.#port.clockUs());
+      this.#port.startTimer(CLIENT_TIMERS.keepAlive, Math.min(leftUs, heartbeatDelayUs(this.#port, keepAliveUs)));
+    }
     this.#flush();
     if (shouldRepublish) this.#port.onReconnected();
     return true;
@@ -300,7 +305,7 @@ export class ClientSession {
 
   /**
    * The timer is not reset per packet, so it costs one event per period. A PINGREQ unanswered by the next keep-alive ends the connection,
-   * as in Contiki-NG (mqtt.c).
+   * as in Contiki-NG (mqtt.c), whatever else was sent since. While a longer response timeout runs, pings go on (clause 3.1.2.10).
    */
   #keepAlive(): void {
     if (this.#phase !== "connected") return;
@@ -309,12 +314,12 @@ export class ClientSession {
     const idleUs = nowUs - this.#lastSentUs;
     const dueUs = heartbeatDelayUs(this.#port, keepAliveUs, idleUs);
     const isDead = this.#outbox.awaitsAck && nowUs - this.#lastHeardUs >= DEAD_AFTER_KEEP_ALIVES * keepAliveUs;
-    if (isDead || (this.#awaitsPingresp && idleUs >= Math.max(keepAliveUs, responseTimeoutUs))) this.#abortConnection();
+    const patienceUs = Math.max(keepAliveUs, responseTimeoutUs);
+    if (isDead || (this.#pingedUs !== null && nowUs - this.#pingedUs >= patienceUs)) this.#abortConnection();
     else if (idleUs < dueUs) this.#port.startTimer(CLIENT_TIMERS.keepAlive, dueUs - idleUs);
     else {
       this.#port.startTimer(CLIENT_TIMERS.keepAlive, keepAliveUs);
-      if (this.#awaitsPingresp) return;
-      this.#awaitsPingresp = true;
+      this.#pingedUs ??= nowUs;
       this.#port.onPing?.();
       this.#send({ cmd: "pingreq" });
     }
@@ -352,7 +357,7 @@ export class ClientSession {
 
   #resetConnection(): void {
     this.#phase = "off";
-    this.#awaitsPingresp = false;
+    this.#pingedUs = null;
     this.#decoder = new PacketDecoder();
     if (!this.#backlog.isEmpty) this.#port.sessionLost?.();
     this.#backlog.clear();

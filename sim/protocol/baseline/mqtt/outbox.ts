@@ -61,9 +61,12 @@ export class Outbox {
     return true;
   }
 
-  /** Queues a message first, ignoring the limit, unless one on the same topic is already held. */
+  /**
+   * Queues a message first, ignoring the limit, unless one on the same topic will be published anyway. One of QoS 2 that is in flight may
+   * not be, since the receiver discards its copies.
+   */
   offerFirst(message: Message): void {
-    const held = [...this.#queue, ...this.#unacknowledged.map((entry) => entry.message)];
+    const held = [...this.#queue, ...this.#unacknowledged.map((entry) => entry.message).filter(({ qos }) => qos === 1)];
     if (!held.some(({ topic }) => topic === message.topic)) this.#queue.unshift(message);
   }
 
@@ -86,18 +89,19 @@ export class Outbox {
     return toPublishPacket(message, messageId, false);
   }
 
-  /** Handles PUBACK or PUBCOMP. Returns false for an unknown ID. */
-  acknowledge(messageId: number): boolean {
-    const index = this.#indexOfSent(messageId);
-    if (index < 0) return false;
-    this.#unacknowledged.splice(index, 1);
+  /**
+   * Handles PUBACK, PUBREC or PUBCOMP. After PUBREC the message is never resent, even on a new connection. An unknown ID, such as one from
+   * an earlier connection, is harmless.
+   * @returns false if the message awaits another packet (clauses 4.3.2 and 4.3.3; Mosquitto, database.c: `db__message_delete_outgoing`)
+   */
+  acknowledge({ cmd, messageId }: AckPacket): boolean {
+    const index = this.#unacknowledged.findIndex((entry) => entry.messageId === messageId && entry.sentNow);
+    if (index < 0) return true;
+    const entry = this.#unacknowledged[index];
+    if (cmd === "pubrec" && entry.message.qos === 2) this.#unacknowledged[index] = { ...entry, isReceived: true };
+    else if (cmd === "puback" ? entry.message.qos === 1 : entry.isReceived) this.#unacknowledged.splice(index, 1);
+    else return false;
     return true;
-  }
-
-  /** After PUBREC the message is never resent, even on a new connection. */
-  onPubrec(messageId: number): void {
-    const index = this.#indexOfSent(messageId);
-    if (index >= 0) this.#unacknowledged[index] = { ...this.#unacknowledged[index], isReceived: true };
   }
 
   /** Marks all unacknowledged messages for resending on the next connection. */
@@ -110,10 +114,6 @@ export class Outbox {
     do this.#lastMessageId = this.#lastMessageId >= MESSAGE_ID_MAX ? 1 : this.#lastMessageId + 1;
     while (this.#unacknowledged.some((entry) => entry.messageId === this.#lastMessageId));
     return this.#lastMessageId;
-  }
-
-  #indexOfSent(messageId: number): number {
-    return this.#unacknowledged.findIndex((entry) => entry.messageId === messageId && entry.sentNow);
   }
 
   snapshot(): PlainData {

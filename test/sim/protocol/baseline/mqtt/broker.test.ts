@@ -142,11 +142,25 @@ describe("a will", () => {
     expect(withWillSubscriber().connect(3, { clientId: "c1" }).received(2)).toEqual(["status/a gone q1"]);
   });
 
-  it("is not published after DISCONNECT or a broker restart", () => {
+  it("is not published after DISCONNECT", () => {
     const left = withWillSubscriber().send(1, { cmd: "disconnect" });
     expect(left.received(2)).toEqual([]);
     expect(left).toMatchObject({ application: [], closed: [1] });
-    expect(withWillSubscriber().step((broker) => broker.start()).application).toEqual([]);
+  });
+
+  it("is published when its broker restarts, and kept for a persistent subscriber", () => {
+    const bench = new Bench().connect(1, { will }).connect(2, { cleanSession: false });
+    bench.subscribe(2, "status/+", { qos: 1 }).step((broker) => broker.start());
+    expect(bench.application).toEqual(["status/a gone"]);
+    expect(bench.greet(3, { clientId: "c2", cleanSession: false }).received(3)).toEqual([
+      "connack",
+      "status/a gone q1",
+    ]);
+  });
+
+  it("is discarded by a restarted broker whose client may have moved to another", () => {
+    const bench = new Bench({ gateway: "g", send: () => {}, isSubscribed: () => true }).connect(1, { will });
+    expect(bench.step((broker) => broker.start()).application).toEqual([]);
   });
 });
 
@@ -179,6 +193,21 @@ it("a retransmitted QoS 2 message is delivered once until PUBREL releases its id
   expect(bench.received(1)).toEqual(["pubrec 7", "pubrec 7", "pubcomp 7"]);
   expect(bench.application).toEqual(["a 1"]);
   expect(bench.publish(1, one, { messageId: 7 }).application).toHaveLength(2);
+});
+
+it("a client that reboots into its session may use a pending identifier for another QoS 2 message", () => {
+  const bench = new Bench();
+  for (const [stream, payload] of ["old", "new", "new"].entries())
+    bench
+      .connect(stream, { clientId: "a", cleanSession: false })
+      .publish(stream, message("t", payload, { qos: 2 }), { messageId: 1 });
+  expect(bench.application).toEqual(["t old", "t new"]);
+});
+
+it("a subscriber that answers QoS 2 with PUBACK is disconnected", () => {
+  const bench = new Bench().connect(1).subscribe(1, "t", { qos: 2 });
+  bench.step((broker) => broker.publish(message("t", "x", { qos: 2 }))).send(1, { cmd: "puback", messageId: 1 });
+  expect(bench).toMatchObject({ malformed: 1, closed: [1] });
 });
 
 it("a reconnecting QoS 2 subscriber gets the unacknowledged packets again, and no message twice", () => {

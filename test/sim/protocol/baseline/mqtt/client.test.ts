@@ -233,6 +233,30 @@ describe("a connected client", () => {
     expect(bench.fire("keepAlive", { afterS: 10 }).events).toEqual(["close"]);
   });
 
+  it("counts its first keep-alive from CONNECT, however late CONNACK is", () => {
+    const bench = new Bench().call("onOpen");
+    bench.nowUs += 3 * S;
+    expect(bench.receive(CONNACK).timersS).toEqual({ keepAlive: 7 });
+    expect(bench.fire("keepAlive", { afterS: 7 }).events).toEqual(["pingreq"]);
+  });
+
+  it("goes on pinging while a response timeout above its keep-alive runs", () => {
+    const bench = new Bench({ responseTimeoutUs: 30 * S }).connect();
+    const events = [1, 2, 3, 4].flatMap(() => bench.fire("keepAlive", { afterS: 10 }).events);
+    expect(events).toEqual(["pingreq", "pingreq", "pingreq", "close"]);
+  });
+
+  it("gives up an unanswered PINGREQ even if it has published since", () => {
+    const bench = new Bench().connect().fire("keepAlive", { afterS: 10 });
+    bench.nowUs += 5 * S;
+    expect(bench.publish().fire("keepAlive", { afterS: 5 }).events).toEqual(["close"]);
+  });
+
+  it("closes the connection at an acknowledgement of the wrong type", () => {
+    const bench = new Bench().connect().publish(2);
+    expect(bench.receive({ cmd: "puback", messageId: 1 }).events).toEqual(["malformed", "close"]);
+  });
+
   it.each([
     { qos: 1, silentS: 19, events: [] },
     { qos: 1, silentS: 20, events: ["close"] },

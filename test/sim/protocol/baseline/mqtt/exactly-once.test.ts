@@ -3,8 +3,10 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Broker } from "../../../../../sim/protocol/baseline/mqtt/broker.ts";
 import { CLIENT_TIMERS, ClientSession } from "../../../../../sim/protocol/baseline/mqtt/client.ts";
+import { encodePacket } from "../../../../../sim/protocol/baseline/mqtt/codec.ts";
 import { assertProperty, checkProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
+import { Network, protocol } from "./support.ts";
 
 const LIMITS = { queueMessages: 100, inflightMessages: 3 };
 const TIMES = { keepAliveUs: 0, responseTimeoutUs: 1, reconnectMinUs: 1, reconnectMaxUs: 1, connectTimeoutUs: 1 };
@@ -137,6 +139,27 @@ it("accepts a packet identifier again in a new session", () => {
   bench.publish();
   bench.settle();
   expect(bench.atSubscriber).toEqual([0, 1]);
+});
+
+it("a client is online again after its connection broke during its birth message", () => {
+  const network = new Network(protocol({ qos: 2, cleanSession: false, will: "status/{node}" }));
+  const online = [];
+  network.gatewayHost.connection = (_, isOnline) => online.push(isOnline);
+  const member = network.add("a");
+  network.connect(member);
+  // The second birth message reaches the broker, but its PUBREC does not reach the client.
+  network.cut(member);
+  member.node.onTimer(CLIENT_TIMERS.reconnect);
+  member.gatewayStream = 1;
+  network.gateway.onStreamOpen(1, true);
+  member.node.onStreamOpen(member.host.openedStreams.length);
+  network.carryUp();
+  member.node.session.onData(encodePacket({ cmd: "connack", sessionPresent: true, returnCode: 0 }));
+  network.carryUp();
+  network.cut(member);
+  member.node.onTimer(CLIENT_TIMERS.reconnect);
+  network.connect(member);
+  expect(online).toEqual([true, false, true, false, true]);
 });
 
 it.each(["kept", "brief"])("runs in a scenario with %s connections, with more frames than QoS 1", (connection) => {

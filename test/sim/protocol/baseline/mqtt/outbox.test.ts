@@ -39,13 +39,29 @@ describe("an outbox", () => {
     const outbox = holding(message("a", 2), message("b"));
     drain(outbox);
     outbox.connectionLost();
-    outbox.onPubrec(1);
-    expect([outbox.awaitsAck, outbox.acknowledge(1)]).toEqual([false, false]);
+    outbox.acknowledge({ cmd: "pubrec", messageId: 1 });
+    outbox.acknowledge({ cmd: "puback", messageId: 2 });
+    expect(outbox.awaitsAck).toBe(false);
     expect(drain(outbox)).toMatchObject([
       { topic: "a", dup: true },
       { topic: "b", dup: true },
     ]);
-    expect([outbox.awaitsAck, outbox.acknowledge(1), outbox.size]).toEqual([true, true, 1]);
+    outbox.acknowledge({ cmd: "puback", messageId: 2 });
+    expect([outbox.awaitsAck, outbox.size]).toEqual([true, 1]);
+  });
+
+  it.each([
+    { qos: 1, answers: ["puback"], size: 0 },
+    { qos: 1, answers: ["pubrec"], refused: "pubrec", size: 1 },
+    { qos: 1, answers: ["pubcomp"], refused: "pubcomp", size: 1 },
+    { qos: 2, answers: ["pubrec", "pubrec", "pubcomp"], size: 0 },
+    { qos: 2, answers: ["pubcomp"], refused: "pubcomp", size: 1 },
+    { qos: 2, answers: ["pubrec", "puback"], refused: "puback", size: 1 },
+  ] as const)("completes a message only by the packets of its QoS: %o", ({ qos, answers, refused, size }) => {
+    const outbox = holding(message("a", qos));
+    drain(outbox);
+    expect(answers.find((cmd) => !outbox.acknowledge({ cmd, messageId: 1 }))).toBe(refused);
+    expect(outbox.size).toBe(size);
   });
 
   it("wraps its identifiers after 65,535, and skips those in use", () => {

@@ -8,6 +8,9 @@ const isOnlyStarting = process.env.npm_command === "exec" && existsSync(BUNDLE);
 
 if (!isOnlyStarting && existsSync(new URL("./make.ts", import.meta.url))) {
   const complaint = complaintOfOldNode("Building resonance-sim");
-  if (complaint !== undefined) throw new Error(complaint);
-  await import("./make.ts");
+  if (complaint === undefined) await import("./make.ts");
+  else {
+    console.error(complaint);
+    process.exitCode = 1;
+  }
 }

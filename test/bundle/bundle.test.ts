@@ -20,6 +20,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { bundle, licenceNotices } from "../../src/bundle/bundle.ts";
 import { withSlashes } from "../../src/platform/node/display-path.ts";
 import { root } from "../../src/tools/project.ts";
+import { claiming } from "../cli/launch.ts";
 
 let folder = "";
 beforeAll(() => {
@@ -129,6 +130,16 @@ describe("the entry point", () => {
     expect(["exec", "ci", "install"].filter(builds)).toEqual(["ci", "install"]);
     rmSync(join(home, "dist"), { recursive: true });
     expect(builds("exec")).toBe(true);
+  });
+
+  it("is not built on an old Node, which gets one line", () => {
+    for (const name of ["prepare", "old-node"])
+      cpSync(join(root, `src/bundle/${name}.mjs`), join(home, `src/bundle/${name}.mjs`));
+    write(home, "src/bundle/make.ts", "process.exitCode = 7;");
+    const args = [...claiming("24.0.0"), join(home, "src/bundle/prepare.mjs")];
+    const { status, stderr } = spawnSync(process.execPath, args, { env: {}, encoding: "utf8" });
+    expect(status).toBe(1);
+    expect(stderr).toMatch(/^.*Node 26.*24\.0\.0.*\n$/);
   });
 
   it("is the bundle if files only have new timestamps, as in a copy", async () => {

@@ -107,11 +107,10 @@ export function callbackLimitS(): number {
  * @throws EndlessLoopError once a call of user code exceeds its limit
  */
 export async function watchThread(
-  worker: Pick<Worker, "threadId"> & Partial<Pick<Worker, "cpuUsage">>,
+  worker: Pick<Worker, "threadId" | "cpuUsage">,
   record: Int32Array,
   pollMs = POLL_MS,
 ): Promise<void> {
-  if (worker.cpuUsage === undefined) return; // Node 23 to 24.5 cannot measure a thread's CPU time.
   let call = { count: 0, sinceS: 0 };
   while (worker.threadId > 0) {
     await sleep(pollMs, undefined, { ref: false });

@@ -46,7 +46,7 @@ describe("code that blocks or exits its thread", () => {
 
 describe("the watchdog", () => {
   /** Watches a thread that is in user code at each of 20 polls. */
-  function watch({ cpuSPerPoll, callsPerPoll }: { cpuSPerPoll?: number; callsPerPoll: number }) {
+  function watch({ cpuSPerPoll, callsPerPoll }: { cpuSPerPoll: number; callsPerPoll: number }) {
     const record = createCallRecord();
     // Element 0 counts the starts and ends of calls, so it is odd during a call.
     record[0] = 1;
@@ -57,7 +57,7 @@ describe("the watchdog", () => {
         // −1 is the id of a thread that has ended.
         return ++polls > 20 ? -1 : 1;
       },
-      ...(cpuSPerPoll && { cpuUsage: async () => ({ user: polls * cpuSPerPoll * 1e6, system: 0 }) }),
+      cpuUsage: async () => ({ user: polls * cpuSPerPoll * 1e6, system: 0 }),
     };
     // Polls every millisecond.
     return watchThread(thread, record, 1);
@@ -69,8 +69,6 @@ describe("the watchdog", () => {
     expect(watch({ cpuSPerPoll: 10, callsPerPoll: 1 })).resolves.toBeUndefined());
   it("allows a call that gets little CPU time", () =>
     expect(watch({ cpuSPerPoll: 0.1, callsPerPoll: 0 })).resolves.toBeUndefined());
-  it("allows a call on a Node that cannot measure its CPU time", () =>
-    expect(watch({ callsPerPoll: 0 })).resolves.toBeUndefined());
 });
 
 describe("sending again when a frame is dropped", () => {

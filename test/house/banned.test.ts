@@ -43,6 +43,7 @@ describe("simulated code", () => {
     "Math.random()",
     "Date.now()",
     "new Date(0)",
+    "Temporal.Now.instant()",
     "performance.now()",
     "setTimeout(f, 1)",
     "queueMicrotask(f)",

@@ -21,6 +21,7 @@ EXACT.add("PI");
 /** Names of things outside the run, and what to use instead. */
 const OUTSIDE: { readonly [name: string]: string } = {
   Date: "the host's clock",
+  Temporal: "the host's clock",
   performance: "the host's clock",
   setTimeout: "the host's timers",
   setInterval: "the host's timers",

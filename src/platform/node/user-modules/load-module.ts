@@ -42,7 +42,7 @@ interface ModuleCode {
 const IMPORT_PATTERN = /(?:\bfrom|\bimport\s*\(?|(?:\brequire|\bnew URL|\))\s*\()\s*(["'`])(.+?)\1/g;
 /** Clocks, unseeded randomness, asynchronous callbacks, and module variables that outlive a run. */
 const NONDETERMINISM_PATTERN =
-  /\b(?:Math\.random|Date\.now|performance\.now|process\.hrtime|random(?:Bytes|Int|UUID)|getRandomValues|set(?:Timeout|Interval|Immediate)|Promise\.\w+)\b|\bnew Date(?=\(\))|\}\s*=\s*Math\b(?!\.)|^(?:let|var) \w+/;
+  /\b(?:Math\.random|Date\.now|Temporal\.Now(?:\.\w+)?|performance\.now|process\.hrtime|random(?:Bytes|Int|UUID(?:v7)?)|getRandomValues|set(?:Timeout|Interval|Immediate)|Promise\.\w+)\b|\b(?:new )?Date(?=\(\))|\bnew Date\b(?!\s*\()|\}\s*=\s*Math\b(?!\.)|^(?:let|var) \w+/;
 const PACKAGE_NAME = /^[@\w][^:]*$/;
 const COMMENT = /^\s*(?:\/\*|\*).*|\/\/.*/;
 

@@ -135,10 +135,22 @@ describe("nondeterministic code", () => {
     expect(code).toBe(2);
   });
 
-  it("gets a warning if it reads the wall clock, even when two runs agree", async () => {
-    const { code, stdout } = await runOf(skippingSamplesIf("Date.now() < 0"), "--json");
-    expect(valuesOf(JSON.parse(stdout).diagnostics, "nondeterministic-code")?.hazard).toContain("Date.now()");
-    expect(code).toBe(0);
+  it.each([
+    ["Date.now() < 0", "Date.now()"],
+    ["Temporal.Now.instant().epochMilliseconds < 0", "Temporal.Now.instant()"],
+    ["+new Date < 0", "new Date()"],
+    ["Date() === ''", "Date()"],
+    ["process.getBuiltinModule('crypto').randomUUIDv7() === ''", "randomUUIDv7()"],
+  ])("gets a warning if it reads the wall clock, even when two runs agree: %s", async (condition, call) => {
+    const { code, stdout } = await runOf(skippingSamplesIf(condition), "--json");
+    expect(code, stdout).toBe(0);
+    expect(valuesOf(JSON.parse(stdout).diagnostics, "nondeterministic-code")?.hazard).toContain(call);
+  });
+
+  it("gets no warning if it only converts a time", async () => {
+    const condition = "+new Date(0) + Temporal.Instant.fromEpochMilliseconds(0).epochMilliseconds < 0";
+    const { stdout } = await runOf(skippingSamplesIf(condition), "--json");
+    expect(valuesOf(JSON.parse(stdout).diagnostics, "nondeterministic-code")).toBeUndefined();
   });
 
   it("gets a warning if a variable outlives a run", async () => {

@@ -20,12 +20,18 @@ export const SIMULATED_MODULES: readonly string[] =
 /** Packages whose only state is caches. mqtt-packet's holds 65,536 buffers, which would take 8 MB per node. */
 const STATELESS_FILE = /^(.*[/\\]node_modules[/\\](mqtt-packet|readable-stream))([/\\].*\.js)$/;
 
-/** Wraps a CommonJS file of a stateless package, so that all nodes use one instance; `undefined` for other files. Lines keep their numbers. */
+/** The file of mqtt-packet that fills that table, unless its own switch says otherwise. The bytes are the same either way. */
+const PACKET_WRITER = /^mqtt-packet[/\\]writeToStream\.js$/;
+
+/**
+ * Changes a file of a stateless package, so that its caches do not cost each node memory; `undefined` if it needs no change. A CommonJS
+ * file is wrapped, so that all nodes use one instance. Lines keep their numbers.
+ */
 export function shareModule(path: string, code: string): string | undefined {
   const [, folder, name, file] = STATELESS_FILE.exec(path) ?? [];
   if (folder === undefined) return undefined;
   const { version, type } = JSON.parse(readFileSync(`${folder}/package.json`, "utf8"));
   // Imports and exports cannot stand in a function.
-  if (type === "module") return undefined;
+  if (type === "module") return PACKET_WRITER.test(name + file) ? `${code}\ngenerate.cacheNumbers = false;` : undefined;
   return `__shared(${JSON.stringify(`${name}@${version}${file.replaceAll("\\", "/")}`)}, module, () => {${code}\n});`;
 }

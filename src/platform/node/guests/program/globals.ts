@@ -33,6 +33,11 @@ function mapArguments(owner: object, name: string, change: (args: unknown[]) => 
   Reflect.set(owner, name, proxy);
 }
 
+/** Gives the arguments of a method such as `toLocaleString` the nodes' locale and time zone as defaults. */
+function localise([locale = LOCALE, options]: unknown[]): unknown[] {
+  return [locale, { timeZone: "UTC", ...(options as object) }];
+}
+
 /** Every node has the time zone UTC and the same locale. */
 function installCalendar(global: typeof globalThis): void {
   const { prototype } = global.Date;
@@ -52,7 +57,6 @@ function installCalendar(global: typeof globalThis): void {
       return `${this.toUTCString()}`.replace(/(\w+), (\d+) (\w+) (\S+) (.*)/, text.replace("$5", "$5+0000"));
     });
   prototype.getTimezoneOffset = () => 0;
-  const localise = ([locale = LOCALE, options]: unknown[]) => [locale, { timeZone: "UTC", ...(options as object) }];
   for (const owner of [prototype, global.Number.prototype, global.BigInt.prototype, global.Intl])
     for (const name of Object.getOwnPropertyNames(owner))
       if (/^toLocale|Format$|Rules$|^Collator/.test(name)) mapArguments(owner, name, localise);
@@ -65,6 +69,25 @@ function installCalendar(global: typeof globalThis): void {
       return (date = timeOfDayMs()) => get!.call(this)(date);
     },
   });
+}
+
+/** `Temporal` reads the same clock as `Date`, in the same time zone and locale. */
+function installTemporal({ Temporal }: typeof globalThis): void {
+  const instant = () => Temporal.Instant.fromEpochMilliseconds(timeOfDayMs());
+  const zoned = (zone: Temporal.TimeZoneLike = "UTC") => instant().toZonedDateTimeISO(zone);
+  Object.assign(Temporal.Now, {
+    instant,
+    timeZoneId: () => "UTC",
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone) => zoned(zone).toPlainTime(),
+  } satisfies typeof Temporal.Now);
+  const { Duration, Instant, PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth } = Temporal;
+  for (const { prototype } of [Duration, Instant, PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth])
+    mapArguments(prototype, "toLocaleString", localise);
+  // It has a time zone of its own, and refuses another.
+  mapArguments(Temporal.ZonedDateTime.prototype, "toLocaleString", ([locale = LOCALE, options]) => [locale, options]);
 }
 
 /** Node's `Buffer` without uninitialised memory. */
@@ -109,6 +132,7 @@ export function installGlobals({ global }: Realm): void {
     [name: string]: { [name: string]: new (...args: unknown[]) => object };
   };
   installCalendar(global);
+  installTemporal(global);
   Object.assign(global.Math, { random: () => host().random(), sin, cos, exp, log: ln, log10, pow });
   Object.assign(global.Error, {
     stackTraceLimit: STACK_DEPTH,
@@ -125,7 +149,6 @@ export function installGlobals({ global }: Realm): void {
         ? later(() => instantiate(code, imports))
         : compile(code).then((module) => ({ module, instance: instantiate(module!, imports) })),
   });
-  Reflect.deleteProperty(global, "Temporal"); // has the real clock, where Node provides it
   for (const name of ["wait", "waitAsync"]) Reflect.deleteProperty(global.Atomics, name);
   Object.assign(global, timers, { TextEncoder, TextDecoder, URL, URLSearchParams, structuredClone, atob, btoa });
   Object.assign(global, { AbortController, DOMException, EventTarget, global, Buffer: createBuffer() });

@@ -96,7 +96,8 @@ export function createProcess(Emitter: typeof EventEmitter, env: Members, exit: 
   const write = (text: unknown) => current.log(`${text}`) ?? true;
   return Object.assign(new Emitter(), {
     ...{ env: { ...env }, argv: ["node", `/${current.bundle.file}`], pid: 1, platform: "linux", cwd: () => "/" },
-    ...{ version: "v24.0.0", versions: { node: "24.0.0" }, stdout: { fd: 1, write }, stderr: { fd: 2, write } },
+    ...{ version: process.version, versions: { node: process.versions.node } },
+    ...{ stdout: { fd: 1, write }, stderr: { fd: 2, write } },
     ...{ nextTick, exit, emitWarning: write, uptime: () => uptimeUs() / US_PER_S },
     hrtime: Object.assign(hrtime, { bigint: () => BigInt(uptimeUs()) * 1000n }),
   });

@@ -3,8 +3,10 @@
  * `sim` is the simulator's API. `lines` is what node-1 logged, and `logs` what each node logged.
  */
 import { createRequire } from "node:module";
+import { join } from "node:path";
 import { setImmediate as realLoop } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
+import { programOf, readGuest } from "../../../../../src/platform/node/guests/guest-code.ts";
 import { SIMULATED_MODULES, shareModule } from "../../../../../src/platform/node/guests/program/bundle-format.ts";
 import { outage } from "../../../../sim/guest/toy-guest.ts";
 import { runCode } from "./run-code.ts";
@@ -105,6 +107,32 @@ describe("a program has no access", () => {
       "2/3/2001 20:00:00 1,234.5",
       "0 0 0 0",
       "/a 2",
+    ]);
+  });
+
+  it("to the machine's clock or time zone through Temporal", () => {
+    vi.stubEnv("TZ", "Asia/Tokyo");
+    const { lines, crashes } = runCode(
+      `const { Now } = Temporal;
+      setTimeout(() => {
+        for (const name of Object.getOwnPropertyNames(Now).sort()) log(name, String(Now[name]()));
+        log(String(Now.plainTimeISO("Europe/Berlin")), Now.instant().epochMilliseconds - Date.now());
+        for (const time of [Now.instant(), Now.zonedDateTimeISO(), Now.plainTimeISO()])
+          log(time.toLocaleString("en-GB", { hour: "numeric" }));
+      }, 1500);`,
+      { epochMs: Date.UTC(2001, 1, 3, 20) },
+    );
+    vi.unstubAllEnvs();
+    expect(crashes).toEqual([]);
+    expect(lines).toEqual([
+      "instant 2001-02-03T20:00:01.5Z",
+      "plainDateISO 2001-02-03",
+      "plainDateTimeISO 2001-02-03T20:00:01.5",
+      "plainTimeISO 20:00:01.5",
+      "timeZoneId UTC",
+      "zonedDateTimeISO 2001-02-03T20:00:01.5+00:00[UTC]",
+      "21:00:01.5 0",
+      ...["20", "20", "20"],
     ]);
   });
 
@@ -248,6 +276,17 @@ it("the timestamps of samples advance when the clock is set back, unlike Date.no
     lines.map((line) => Number(line.split(" ")[column])).every((ms, i, all) => i === 0 || ms > all[i - 1]);
   expect(lines.length).toBeGreaterThanOrEqual(4);
   expect({ samples: advances(0), dateNow: advances(1) }).toEqual({ samples: true, dateNow: false });
+});
+
+it("a node does not build mqtt-packet's table of 65,536 buffers, and writes the same bytes", () => {
+  const { code } = programOf(readGuest(join(import.meta.dirname, "packet-probe.mjs"), "program").text);
+  expect(runCode(`await (async function () {${code}\n})()`).lines).toEqual(["40020102 false"]);
+});
+
+it("a program sees Node's version", () => {
+  expect(runCode("log(process.version, process.versions.node)").lines).toEqual([
+    `${process.version} ${process.versions.node}`,
+  ]);
 });
 
 it("a stateless package is evaluated once per simulation, and other files are not shared", () => {

@@ -6,7 +6,9 @@
  * @param words each is quoted if necessary, so that a shell reads it as one literal word
  */
 export function shellCommand(start: string, ...words: readonly (string | number)[]): string {
-  return [start, ...words.map((word) => shellQuote(String(word)))].join(" ");
+  // A flag's value that begins with a dash would be read as a further flag.
+  const joint = /^--[\w-]+$/.test(start) && String(words[0]).startsWith("-") ? "=" : " ";
+  return words.length === 0 ? start : start + joint + words.map((word) => shellQuote(String(word))).join(" ");
 }
 
 /** Quotes a word, if necessary. */

@@ -282,6 +282,12 @@ export const INPUT_CODES = {
     cause: "Frame counters restart or jump, and no loss is counted there.",
     remedy: "None is needed.",
   },
+  "near-links": {
+    level: "note",
+    cause:
+      "Some links are shorter than 1 m, the distance at which the model of path loss begins. They are fitted as if they had that length.",
+    remedy: "Check their distances, or remove their rows.",
+  },
   "left-out": {
     level: "note",
     cause: "Some link measurements cannot be used.",

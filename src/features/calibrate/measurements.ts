@@ -51,24 +51,46 @@ function parseMeasurements({ file, text }: TextFile, places?: TextFile, statedFl
   const positionsFile = places?.file;
   const site = places && readPlacedSite(places.text, places.file, statedFloorHeightM);
   const { positions = new Map<string, Position>(), floorHeightM = statedFloorHeightM } = site ?? {};
-  const links = log.links.flatMap((link) => {
+  const measured = log.links.flatMap((link) => {
     if (positionsFile === undefined) return byDistance(link);
     const from = positions.get(link.from);
     const to = positions.get(link.to);
     const floors = from && to && floorHeightM && Math.abs(floorOf(from, floorHeightM) - floorOf(to, floorHeightM));
     return { ...link, distanceM: from && to && distanceM(from, to), floors };
   });
+  // A distance of 0 stands for an unknown one. A range test's link is nothing without it.
+  const links = measured.flatMap((link) =>
+    link.distanceM !== 0 ? link : places ? { ...link, distanceM: undefined } : [],
+  );
+  if (links.length === 0) {
+    const cause = `Every distance in ${file} is 0`;
+    throw new LogError({ path: "file", cause, cure: "Give the measured distances, or remove their column" });
+  }
   const unplaced = links.flatMap(({ from, to }) => [from, to]).filter((name) => positionsFile && !positions.has(name));
   const diagnostics = warningAbout("left-out", "Without a position, and so not used for path loss", unplaced);
+  const arrowsAt = (isChosen: (distanceM: number) => boolean) =>
+    measured.filter(({ distanceM = Number.NaN }) => isChosen(distanceM)).map(({ from, to }) => `${from} → ${to}`);
+  diagnostics.push(
+    ...warningAbout(
+      "left-out",
+      "At a distance of 0, and so not used for path loss",
+      arrowsAt((m) => m === 0),
+    ),
+    ...warningAbout(
+      "near-links",
+      "Nearer than 1 m, where path loss begins, and so taken as 1 m",
+      arrowsAt((m) => m > 0 && m < 1),
+    ),
+  );
   if (positionsFile && log.links.some(({ samples }) => samples.some((sample) => sample.distanceM !== undefined)))
     diagnostics.push(diagnose("unused-columns", "The file's distances are not used: the positions give them."));
-  if (unplaced.length === 0 || links.some((link) => link.distanceM !== undefined))
+  if (unplaced.length === 0 || measured.some((link) => link.distanceM !== undefined))
     return {
       ...log,
       links,
       positions,
       floorHeightM,
-      isRangeTest: links.length > log.links.length,
+      isRangeTest: measured.length > log.links.length,
       diagnostics: [...log.diagnostics, ...clippedLinks(log), ...diagnostics],
     };
   const cause = `No link of ${file} has both ends in ${positionsFile}, which lacks ${JSON.stringify(unplaced[0])}`;

@@ -4,6 +4,7 @@ import { diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { parseMeasure } from "../../../models/data/site/link-quality.ts";
 import { type NamedTable, namedColumns, readNamedTable } from "../../../models/data/site/named-columns.ts";
 import { linksOfTable } from "../../../models/data/site/neighbour-table.ts";
+import { quotedList } from "../../../models/data/table/name-text.ts";
 import { isGap, parseDecimal } from "../../../models/data/table/number.ts";
 import { skippedWarnings } from "../../../models/data/table/skipped-rows.ts";
 import { LogError } from "../log/log-error.ts";
@@ -29,9 +30,21 @@ export function parseLinkLog(
   if (log?.links.some(({ samples }) => samples.some(({ heard }) => heard > 0))) return log;
   throw new LogError({
     path: "file",
-    cause: `${file} has no measurement of a link on which frames were heard`,
-    cure: "Give a link table (node, neighbour, and pdr, rssi or snr), a K7 trace, or a LoRaWAN uplink log with frame counters (fcnt)",
+    cause: findMissingColumn(text, file) ?? `${file} has no measurement of a link on which frames were heard`,
+    cure: "Give a link table (node and neighbour, or distance; and pdr, rssi or snr), a K7 trace, or a LoRaWAN uplink log with frame counters (fcnt)",
   });
+}
+
+const PLACES: readonly Column[] = ["receiver", "heard", "distance"];
+const MEASURES: readonly Column[] = [...RATIOS, "received", "rssi", "snr", "lqi"];
+
+/** Names what a table lacks if it has only half of a measurement: where it was made, or what it gave. */
+function findMissingColumn(text: string, file: string): string | undefined {
+  const named = namedColumns(text, columnsOf(text));
+  const [hasPlace, hasMeasure] = [PLACES, MEASURES].map((columns) => columns.some((column) => named.has(column)));
+  if (hasPlace === hasMeasure) return undefined;
+  const lacking = hasPlace ? '"pdr", "rssi" or "snr"' : '"distance", or "node" and "neighbour"';
+  return `${file} lacks a column ${lacking}; its columns are ${quotedList(readNamedTable(text, file, columnsOf(text))!.headings)}`;
 }
 
 /** A range test needs no names: its rows are one sender's, at several distances. */
@@ -67,7 +80,7 @@ function ratioError(file: string, where: string): LogError {
 /** The neighbour table selects the rows and spells their names, so that a file has the same links here as in a topology. */
 function tableLog(text: string, file: string): LinkLog | undefined {
   const named = namedColumns(text, columnsOf(text));
-  if (!["receiver", "heard", "distance"].some((column) => named.has(column as Column))) return undefined;
+  if (!PLACES.some((column) => named.has(column))) return undefined;
   const notes: string[] = [];
   const table = readLinkTable(text, file);
   const { columns, rows } = table;

@@ -63,3 +63,28 @@ it("refuses positions of other nodes, and missing files", () => {
   expect(() => readMeasurements(links, file("others.csv", "name,x,y\np,0,0\nq,1,1\n"))).toThrow(SettingError);
   expect(() => readMeasurements(join(folder, "none.csv"))).toThrow(SettingError);
 });
+
+const walk = [2, 5, 10, 20, 50].map((m, i) => `${-40 - 27 * Math.log10(m) + (i % 2)},${m}`);
+const walkWith = (name, ...rows) => calibrate(file(name, ["rssi,distance", ...rows, ...walk].join("\n")));
+
+it("leaves a distance of 0 out of the fit, and notes one below 1 m", () => {
+  const codesOf = ({ diagnostics }) => diagnostics.map(({ code }) => code);
+  const plain = walkWith("plain.csv");
+  const unknown = walkWith("zero.csv", "-95,0");
+  expect(unknown.channel.pathLoss).toEqual(plain.channel.pathLoss);
+  expect(codesOf(unknown)).toEqual(["left-out", ...codesOf(plain)]);
+  expect(codesOf(walkWith("near.csv", "-35,0.5"))).toEqual(["near-links", ...codesOf(plain)]);
+});
+
+it("fits no path loss to nodes at one position", () => {
+  const { links: read, diagnostics } = readMeasurements(links, file("same.csv", "name,x,y\na,0,0\nb,0,0\nc,3,4\n"));
+  expect(read.map(({ distanceM }) => distanceM)).toEqual([undefined, 5]);
+  expect(diagnostics.map(({ code }) => code)).toEqual(["left-out"]);
+});
+
+it.each([
+  ["rssi,range", /lacks a column "distance".*"range"/],
+  ["signal strength,distance", /lacks a column "pdr", "rssi" or "snr".*"signal strength"/],
+])("names the column that a table with the headings %s lacks", (headings, cause) => {
+  expect(() => calibrate(file("lacking.csv", [headings, ...walk].join("\n")))).toThrow(cause);
+});

@@ -105,6 +105,14 @@ export function quantile(sorted: Float64Array, share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))];
 }
 
+/** The smallest difference between two values; infinite if all are equal. */
+export function smallestStep(sorted: Float64Array): number {
+  let step = Number.POSITIVE_INFINITY;
+  for (let i = 1; i < sorted.length; i++)
+    if (sorted[i] > sorted[i - 1]) step = Math.min(step, sorted[i] - sorted[i - 1]);
+  return step;
+}
+
 /** The sizes of the changes between consecutive readings. */
 function sampleSteps(values: Float64Array): Float64Array {
   const steps: number[] = [];

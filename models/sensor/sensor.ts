@@ -6,6 +6,7 @@ import type { WindowLabels } from "../base/signal-windows.ts";
 import type { SampleSymbols } from "../base/symbolic-samples.ts";
 import type { TimeReading } from "../data/table/time-format.ts";
 import type { Position } from "../placement/placement.ts";
+import type { FarLimits } from "./far-readings.ts";
 import type { ReadingSummary } from "./reading-summary.ts";
 
 /** A gap of more than this many periods counts as sensor absence. Our choice. */
@@ -85,6 +86,8 @@ export interface LogMapping {
   readonly periodUs: number;
   /** Log time per unit of simulation time. */
   readonly speedup: number;
+  /** By quantity, the limits beyond which its readings are far events. Those do not count towards the scale of errors. */
+  readonly eventLimits?: readonly (FarLimits | undefined)[] | undefined;
   /** The source's complete series in log time. Nodes share the object. */
   whole(): SensorSeries;
   /** Maps a sample index to its index in the complete series. */
@@ -154,6 +157,8 @@ export interface Sensor extends SampleSymbols {
   unitWarnings?(sensorUnit: string | undefined): readonly Diagnostic[];
   /** Describes its readings, if they are single numbers. @param node only this node's, if it has readings of its own */
   summarise?(node?: string): ReadingSummary;
+  /** Present if it replays far readings of a log: the question whether they are faults or events, with their lines. */
+  readonly farReadingsQuestion?: string;
   /** Minimum and maximum of the first tenth of the samples, if known in advance. A stored scenario's `range: auto` uses them. */
   readonly earlyRange?: readonly [number, number] | undefined;
   /**

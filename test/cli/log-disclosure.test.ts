@@ -13,7 +13,7 @@ afterAll(() => temporary.remove());
 
 const ALARM = "Smoke in the paint shop";
 const ROWS = ["Shift has started", ALARM, "Shift has ended"].map(
-  (text, at) => `${60 * at},${20 + at},${text},${at % 2 || ""}`,
+  (text, at) => `${1_772_323_200 + 60 * at},${20 + at},${text},${at % 2 || ""}`,
 );
 temporary.write("log.csv", ["timestamp,value,text,fault", ...ROWS].join("\n"));
 

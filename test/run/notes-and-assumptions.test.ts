@@ -71,7 +71,7 @@ describe("notes and assumptions of a result", () => {
     expect(resultFor("{ who: sink, grace: 5 s }").diagnostics).not.toContainEqual(graceUnused);
     const log = scenario({ audience: "{ who: sink, grace: 5 s }" }).replace(
       /sensor: .*/,
-      "sensor: { kind: csv, file: a }",
+      "sensor: { kind: csv, file: a, timestamp: timestamp (s) }",
     );
     const readings = "timestamp,value\n0,1\n60,2\n";
     const file = join(project({ "s.yaml": log, a: readings }), "s.yaml");

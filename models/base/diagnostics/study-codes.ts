@@ -62,7 +62,7 @@ export const STUDY_CODES = {
   "coarser-filter": {
     level: "warning",
     cause:
-      "A protocol aligns its vectors in the board's RAM, which limits the number of steps into which they divide `encoder.range`. Or many changes of a log lie nearer to the deadband than one such step.",
+      "A protocol aligns its vectors in the board's RAM, which limits the number of steps into which they divide `encoder.range`. Or a log's far events widen that range. Or many changes of a log lie nearer to the deadband than one such step.",
     remedy: "Narrow `encoder.range`, raise the deadband, or use a board with more RAM.",
   },
   "unequal-filters": {

@@ -120,10 +120,10 @@ const GARBLED_UNIT = new RegExp(`^(?:${UNITS.replace(/[°µ²³‰]/g, "\ufffd")
 const UNIT_ROW_WORDS =
   /^(?:ts|rn|avg|smp|max|min|std|tot|unitless|none|-|[ymdhs:/. -]{4,}|utc|local|datetime|date|time|string|float|int)$/i;
 
-/** Units at the end of a name, after an underscore. */
+/** Units at the end of a name, after an underscore. A lone letter is none: freezer_a is not in amperes. */
 const SUFFIXES: { readonly [suffix: string]: string } = {
-  ...{ c: "°C", degc: "°C", celsius: "°C", f: "°F", degf: "°F", pct: "%", percent: "%", rh: "%" },
-  ...{ w: "W", kw: "kW", wh: "Wh", kwh: "kWh", v: "V", mv: "mV", a: "A", ma: "mA", hz: "Hz" },
+  ...{ degc: "°C", celsius: "°C", degf: "°F", pct: "%", percent: "%", rh: "%" },
+  ...{ kw: "kW", wh: "Wh", kwh: "kWh", mv: "mV", ma: "mA", hz: "Hz" },
   ...{
     pa: "Pa",
     hpa: "hPa",
@@ -136,7 +136,7 @@ const SUFFIXES: { readonly [suffix: string]: string } = {
     lux: "lx",
     lx: "lx",
   },
-  ...{ mm: "mm", cm: "cm", m: "m", m3: "m³", l: "l", kg: "kg", g: "g", db: "dB", dbm: "dBm" },
+  ...{ mm: "mm", cm: "cm", m3: "m³", kg: "kg", db: "dB", dbm: "dBm" },
 };
 
 /** Whether a text is a unit or another valid entry of a unit row. */

@@ -1,8 +1,10 @@
 /** A question about a log that only its owner can answer, as data for the terminal and the page. */
 
+import { NONE } from "./log-hints.ts";
+
 export interface ColumnQuestion {
   /** The flag that answers it, without its dashes. */
-  readonly flag: "timestamp" | "date-order" | "value" | "node" | "metric" | "event";
+  readonly flag: "timestamp" | "date-order" | "value" | "node" | "metric" | "event" | "far-readings";
   readonly text: string;
   readonly choices: readonly ColumnChoice[];
 }
@@ -14,6 +16,26 @@ export interface ColumnChoice {
   readonly about: string;
   /** Present if the answer names some of the column's values. */
   readonly values?: readonly string[];
+  /** For `--value`: what is then read, which decides the later questions. */
+  readonly holds?: keyof typeof LATER_FLAGS;
+}
+
+/** The questions that each kind of answer to `--value` leaves open. */
+const LATER_FLAGS = { readings: ["node", "metric"], messages: ["node", "event"], lines: [], nodes: [] } as const;
+
+/**
+ * What is left of a question after the earlier answers: the choices that it still has, or none if it is needless.
+ * @param earlier the choices that were made for the questions before it
+ */
+export function remainingChoices(
+  { flag, choices }: ColumnQuestion,
+  earlier: readonly ColumnChoice[],
+): readonly ColumnChoice[] {
+  const holds = earlier.find(({ holds }) => holds !== undefined)?.holds;
+  if (holds !== undefined && !LATER_FLAGS[holds].some((later) => later === flag)) return [];
+  const isTaken = (name: string): boolean => earlier.some((choice) => choice.name === name);
+  const left = choices.filter(({ name }) => name === NONE || !isTaken(name));
+  return left.some(({ name }) => name !== NONE) ? left : [];
 }
 
 /** The flag's value for a choice. @param picked some of the choice's `values`; one for `--metric` */

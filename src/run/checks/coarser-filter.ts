@@ -8,9 +8,12 @@ import { exceedsThreshold, type SemanticFilterRule } from "../../../sim/protocol
 import type { Scenario } from "../../scenario/resolved.ts";
 
 export function coarserFilterWarnings({ vectors, settings }: Scenario): Diagnostic[] {
-  return (vectors?.coarser ?? []).flatMap(({ protocol, dimensions, neededDimensions, deadband }) => {
+  return (vectors?.coarser ?? []).flatMap(({ protocol, dimensions, neededDimensions, isLimitedByRam, deadband }) => {
     if (!Object.hasOwn(settings.protocols, protocol)) return [];
-    const text = `its encoder is too coarse for an equal filter at a deadband of ${deadband}. That needs ${neededDimensions} dimensions, and the board's RAM can align ${dimensions}. A narrower encoder.range needs fewer.`;
+    const limit = isLimitedByRam
+      ? `the board's RAM can align ${dimensions}. A narrower encoder.range needs fewer`
+      : `it has ${dimensions}, since its range must also cover the log's far events`;
+    const text = `its encoder is too coarse for an equal filter at a deadband of ${deadband}. That needs ${neededDimensions} dimensions, and ${limit}.`;
     const values = { dimensions, neededDimensions };
     return aboutProtocol(protocol, [diagnose("coarser-filter", text, { path: "encoder.range", values })]);
   });

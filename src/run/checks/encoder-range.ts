@@ -18,7 +18,7 @@ export interface RangeSetting {
 }
 
 /**
- * Warns if over 1 % of the samples lie outside the range.
+ * Warns if over 1 % of the samples lie outside the range, or any by more than its width.
  * @throws SetupError if all do
  */
 export function rangeWarnings(
@@ -40,7 +40,7 @@ export function rangeWarnings(
     }
   }
   const share = values.length === 0 ? 0 : outside / values.length;
-  if (share <= OUTSIDE_SHARE_LIMIT) return [];
+  if (share <= OUTSIDE_SHARE_LIMIT && Math.max(low - min, max - high) <= high - low) return [];
   const suffix = unit === undefined ? "" : ` ${unit}`;
   const span = (from: number, to: number) => `${formatNumber(from)} … ${formatNumber(to)}${suffix}`;
   if (share === 1) {

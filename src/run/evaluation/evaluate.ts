@@ -94,7 +94,7 @@ function evaluateNode(
   const alarmFinder = finder.hasLabels && rules.alarm ? new EventFinder(truth, rules.alarm, false) : undefined;
   const onStep: TruthStep = (atUs, value) => {
     alarmFinder?.step(atUs, value);
-    if (!truth.isOfSubjects && atUs >= warmupUs) totals.errors.readings?.observeTruth(value);
+    if (!truth.isOfSubjects && atUs >= warmupUs) totals.errors.readings?.observeTruth(value, truth.eventLimits);
     finder.step(atUs, value);
     for (const integrator of integrators) integrator.setTruth(atUs, value);
   };
@@ -209,7 +209,7 @@ function integrateQuantities(
     ({ updates }) => new ErrorIntegrator(updates, truth.startUs, undefined, errors, warmupUs),
   );
   truth.eachStep((atUs, value) => {
-    if (atUs >= warmupUs) errors.readings!.observeTruth(value);
+    if (atUs >= warmupUs) errors.readings!.observeTruth(value, truth.eventLimits);
     for (const integrator of integrators) integrator.setTruth(atUs, value);
   }, false);
   for (const integrator of integrators) integrator.end(truth.endUs);

@@ -1,6 +1,8 @@
 /** The normalised error of the subscribers' estimates, for sensors with one quantity or several. */
 import type { PackedQuantities } from "../../../models/base/packed-quantities.ts";
 import { sumBy } from "../../../models/base/sums.ts";
+import { type FarLimits, isFar } from "../../../models/sensor/far-readings.ts";
+import type { LogMapping } from "../../../models/sensor/sensor.ts";
 
 /** Above this `unknownShare`, `nrmse` flatters a protocol enough for a warning. Our choice. */
 export const UNKNOWN_SHARE_MAX = 0.02;
@@ -13,14 +15,21 @@ class QuantityTotals {
   earlySquareUs = 0;
   #low = Number.POSITIVE_INFINITY;
   #high = Number.NEGATIVE_INFINITY;
+  /** The same of the readings that are no far events. */
+  #usualLow = Number.POSITIVE_INFINITY;
+  #usualHigh = Number.NEGATIVE_INFINITY;
   #count = 0;
   #mean = 0;
   #squares = 0;
 
   /** Welford's update, which stays accurate for readings far from zero. */
-  observe(reading: number): void {
+  observe(reading: number, eventLimits: FarLimits | undefined): void {
     if (reading < this.#low) this.#low = reading;
     if (reading > this.#high) this.#high = reading;
+    if (eventLimits === undefined || !isFar(reading, eventLimits)) {
+      if (reading < this.#usualLow) this.#usualLow = reading;
+      if (reading > this.#usualHigh) this.#usualHigh = reading;
+    }
     const deviation = reading - this.#mean;
     this.#mean += deviation / ++this.#count;
     this.#squares += deviation * (reading - this.#mean);
@@ -31,8 +40,9 @@ class QuantityTotals {
     this.earlySquareUs += error * error * earlyUs;
   }
 
+  /** Far events would make any error look small, so they count only if nothing else varies. */
   get range(): number {
-    return this.#high - this.#low;
+    return this.#usualHigh > this.#usualLow ? this.#usualHigh - this.#usualLow : this.#high - this.#low;
   }
 
   get variance(): number {
@@ -56,12 +66,12 @@ export class ReadingErrors {
   }
 
   /** Adds a true sample to the range and variance; NaN is a data gap. */
-  observeTruth(value: number): void {
+  observeTruth(value: number, eventLimits?: LogMapping["eventLimits"]): void {
     if (Number.isNaN(value)) return;
-    if (this.#packing === undefined) this.#quantities[0].observe(value);
+    if (this.#packing === undefined) this.#quantities[0].observe(value, eventLimits?.[0]);
     else {
       const truth = this.#packing.readingsOf(value, this.#truth);
-      for (let i = 0; i < truth.length; i++) this.#quantities[i].observe(truth[i]);
+      for (let i = 0; i < truth.length; i++) this.#quantities[i].observe(truth[i], eventLimits?.[i]);
     }
   }
 

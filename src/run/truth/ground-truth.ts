@@ -2,7 +2,7 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { toSimulationUs } from "../../../models/sensor/sampling-clock.ts";
-import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
+import { ABSENT_PERIODS, type LogMapping } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NumberColumn } from "../base/number-column.ts";
 import { AlarmIntervals, type AlarmRule } from "./alarm-intervals.ts";
@@ -30,6 +30,7 @@ export class GroundTruth {
   readonly samples: number;
   /** Whether values are subject numbers, which are categorical. */
   readonly isOfSubjects: boolean;
+  readonly eventLimits: LogMapping["eventLimits"];
   readonly #node: Sensing;
   readonly #first: number;
   readonly #periodUs: number;
@@ -45,6 +46,7 @@ export class GroundTruth {
         ? Number.POSITIVE_INFINITY
         : toSimulationUs(periodUs, sensor?.clockRate ?? 1);
     this.isOfSubjects = sensor !== undefined && isSymbolic(sensor);
+    this.eventLimits = sensor?.log?.eventLimits;
     this.#first = sensor?.countBefore(bootUs) ?? 0;
     // Generated traffic measures nothing.
     this.samples =

@@ -77,16 +77,27 @@ const MOVED_SHARE = 0.01;
  * rounded readings needs that margin on both sides, so each threshold moves there.
  */
 export function moveBetweenSteps(site: Site, deadbands: Map<string, WrittenDeadband>): void {
-  const summary = site.facts?.length === 1 ? site.facts[0].summarise?.() : undefined;
+  const summary = soleSummary(site);
   for (const [name, written] of deadbands) {
     const parsed = parseQuantity("sensor", written.value);
-    if (!parsed.ok || parsed.value <= 0 || summary?.changesAround === undefined) continue;
-    const [withheld, sent] = summary.changesAround(parsed.value);
-    // Within a wide gap, there is margin enough.
-    const halfway = (withheld + Math.min(sent, 2 * parsed.value)) / 2;
-    if (Math.abs(halfway / parsed.value - 1) <= MOVED_SHARE || (withheld === 0 && sent >= 2 * parsed.value)) continue;
-    deadbands.set(name, { ...written, value: site.reading(Number(halfway.toPrecision(6))), movedFrom: written.value });
+    if (!parsed.ok || parsed.value <= 0) continue;
+    const moved = betweenSteps(parsed.value, summary);
+    if (moved !== parsed.value)
+      deadbands.set(name, { ...written, value: site.reading(moved), movedFrom: written.value });
   }
+}
+
+function betweenSteps(deadband: number, summary: ReadingSummary | undefined): number {
+  if (summary?.changesAround === undefined) return deadband;
+  const [withheld, sent] = summary.changesAround(deadband);
+  // Within a wide gap, there is margin enough.
+  const halfway = (withheld + Math.min(sent, 2 * deadband)) / 2;
+  const stays = Math.abs(halfway / deadband - 1) <= MOVED_SHARE || (withheld === 0 && sent >= 2 * deadband);
+  return stays ? deadband : Number(halfway.toPrecision(6));
+}
+
+function soleSummary({ facts }: Site): ReadingSummary | undefined {
+  return facts?.length === 1 ? facts[0].summarise?.() : undefined;
 }
 
 /**
@@ -94,7 +105,7 @@ export function moveBetweenSteps(site: Site, deadbands: Map<string, WrittenDeadb
  * alarm. The levels therefore meet the limits that the log reaches, or else one of its steps.
  */
 export function anchorLevels(site: Site, deadbands: Map<string, WrittenDeadband>): void {
-  const summary = site.facts?.length === 1 ? site.facts[0].summarise?.() : undefined;
+  const summary = soleSummary(site);
   if (summary?.includes === undefined || !site.derived.some(({ path }) => path === "encoder.range")) return;
   const { outside, below = outside?.[0], above = outside?.[1] } = site.audience.alarm ?? {};
   const limits = [
@@ -109,7 +120,7 @@ export function anchorLevels(site: Site, deadbands: Map<string, WrittenDeadband>
 
 /**
  * Sizes and packs the vectors of each row of Resonance with `level-hdc`.
- * @param deadbands the thresholds in the sensor's unit. One that a board cannot align is replaced by the next wider one that it can
+ * @param deadbands the thresholds in the sensor's unit. One that the longest vector cannot resolve is replaced by the next wider one that it can
  * @param sizesWithinFrames by row, the most dimensions that cost no further frame
  */
 export function deriveVectors(
@@ -119,6 +130,8 @@ export function deriveVectors(
 ): FittedVectors | InvalidSetting[] {
   const sizes: { [protocol: string]: readonly number[] } = {};
   const coarser: FittedVectors["coarser"][number][] = [];
+  // The range that far events need is no fault of the deadband, which the other rows keep.
+  const hasFarEvents = site.facts?.some(({ farReadingsQuestion }) => farReadingsQuestion !== undefined);
   for (const row of site.rows.filter(comparesVectors)) {
     const encoder = sectionOf(encoderOf(row.entry, site.root));
     const path = ["protocols", row.name];
@@ -131,7 +144,8 @@ export function deriveVectors(
     if (Array.isArray(scale)) return scale;
     const neededDimensions = scale ? dimensionsFor(scale, STEPS_FOR_EQUAL) : 0;
     const isSized = (encoder.dimensions ?? encoder.levels) !== undefined;
-    if (!isSized && neededDimensions > DIMENSIONS_MAX) return [tooFine(deadband!, scale!)];
+    if (!isSized && neededDimensions > DIMENSIONS_MAX && !hasFarEvents)
+      return [tooFine(deadband!, scale!, soleSummary(site))];
     const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX;
     const fitted = isSized ? undefined : sizeVector(site, row, scale, limit, sizesWithinFrames?.get(row.name));
     if (scale === undefined) continue;
@@ -142,6 +156,7 @@ export function deriveVectors(
       protocol: row.name,
       dimensions,
       neededDimensions,
+      isLimitedByRam: limit < DIMENSIONS_MAX,
       deadband: deadband!.movedFrom ?? deadband!.value,
     });
     if (dimensions < dimensionsFor(scale, STEPS_MIN)) {
@@ -182,7 +197,9 @@ function sizeVector(site: Site, { name }: Row, scale: Scale | undefined, limit: 
   const reason =
     dimensions < sizes[0] && limit < USUAL_DIMENSIONS_MAX
       ? "the board's RAM can align no finer steps"
-      : "enough steps for the threshold";
+      : dimensions < sizes.at(-1)! && limit === DIMENSIONS_MAX
+        ? "no longer vector is derived"
+        : "enough steps for the threshold";
   if (scale !== undefined || dimensions < USUAL_DIMENSIONS_MAX) site.fill(path, dimensions, reason);
   return dimensions;
 }
@@ -200,13 +217,26 @@ function alignableDimensions({ settings: { nodes } }: Site): number {
   return Math.min(DIMENSIONS_MAX, ...names.map((name) => solvableDimensions(ramBytesOf(boards[name]))));
 }
 
-/** The smallest deadband that an encoder of this range can equal. */
-export function finestDeadband(low: number, high: number): number {
-  return roundUp((2 * STEPS_FOR_EQUAL * (high - low)) / DIMENSIONS_MAX);
+/** The smallest deadband, from `wanted` on, that an encoder of this range can equal, also once it has moved between a log's steps. */
+export function leastEqualDeadband(
+  wanted: number,
+  [low, high]: readonly [number, number],
+  summary: ReadingSummary | undefined,
+): number {
+  const fits = (deadband: number): boolean =>
+    dimensionsFor({ deadband: betweenSteps(deadband, summary), low, high }, STEPS_FOR_EQUAL) <= DIMENSIONS_MAX;
+  let least = Math.max(wanted, roundUp((2 * STEPS_FOR_EQUAL * (high - low)) / DIMENSIONS_MAX));
+  // It moves down, so it must also withhold the log's next change.
+  while (!fits(least)) least = roundUp(Math.min(summary!.changesAround!(least)[1], 2 * least));
+  return least;
 }
 
-function tooFine({ path }: WrittenDeadband, { low, high, unit }: Scale): InvalidSetting {
-  const least = printQuantity("sensor", finestDeadband(low, high), unit);
+function tooFine(
+  { path }: WrittenDeadband,
+  { low, high, unit }: Scale,
+  summary: ReadingSummary | undefined,
+): InvalidSetting {
+  const least = printQuantity("sensor", leastEqualDeadband(0, [low, high], summary), unit);
   const expected = `at least ${least}, since a finer change needs a vector of over ${DIMENSIONS_MAX} bits`;
   return { path, about: "value", expected, hint: "raise it, or write a narrower encoder.range" };
 }

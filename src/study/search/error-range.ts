@@ -26,7 +26,7 @@ export function measureRanges({ world, audience }: Pick<BuiltScenario, "world" |
   const readings = new ReadingErrors(quantities);
   for (const node of nodes)
     new GroundTruth(node, durationUs, audience.samplePeriodUs).eachStep((atUs, value) => {
-      if (atUs >= warmupUs) readings.observeTruth(value);
+      if (atUs >= warmupUs) readings.observeTruth(value, node.sensor?.log?.eventLimits);
     }, false);
   return readings.ranges;
 }

@@ -113,7 +113,7 @@ export function clauseText(contrast: SharedContrast, { title, unit, perBase }: S
     );
   const [own, other] = print(values);
   const [twin] = print(contrast.twin?.values ?? values);
-  return `${doubt}${words[values[0] > values[1] ? 0 : 1]} (${figureRange([own, twin])} against ${other} ${unit})`;
+  return `${doubt}${words[values[0] > values[1] ? 0 : 1]} (${figureRange([own, twin])} against ${`${other} ${unit}`.trimEnd()})`;
 }
 
 /** A change in the head-to-head table: a cost's ratio, or a quality's difference, which is judged only if it is notable. */

@@ -46,7 +46,7 @@ const SCENARIOS = {
   readings: `nodes: { count: 3, placement: { kind: line, spacing: 10 m } }
 channel: { environment: ideal }
 ${RADIO}
-sensor: { kind: csv, file: pulse.csv, node: patient }
+sensor: { kind: csv, file: pulse.csv, node: patient, farReadings: events }
 audience: { alarm: { above: 100 } }
 encoder: { kind: level-hdc, range: [60, 120] }
 protocols: { mqtt-sn: { delta: 5 }, resonance: { threshold: 0.1 } }`,
@@ -112,7 +112,18 @@ describe.each([["run"], ["sweep", "--seeds", "2"]])("%s", (verb, ...flags) => {
 
 it("advise hides its log", async () => {
   const out = join(folder, "advice");
-  const options = ["--node", "patient", "--alarm", ">100", "--sockets", "yes", "--time", "10 s"];
+  const options = [
+    "--node",
+    "patient",
+    "--far-readings",
+    "events",
+    "--alarm",
+    ">100",
+    "--sockets",
+    "yes",
+    "--time",
+    "10 s",
+  ];
   await succeeds("advise", join(folder, "pulse.csv"), ...options, "--out", out);
   expect(readFileSync(join(out, "advice.json"), "utf8")).toMatch(/Canary, 2031-03-02 00:50/);
   expect([findCanaries(out), hasNotice(out)]).toEqual([{}, true]);

@@ -9,7 +9,7 @@ import { attemptRead } from "../../../cli/interruption.ts";
 import { printToStderr } from "../../../cli/terminal.ts";
 import { type ColumnQuestion, OpenQuestionsError, toAnswer } from "../../importers/api.ts";
 
-const keyOf = ({ flag }: ColumnQuestion): string => (flag === "date-order" ? "dateOrder" : flag);
+const keyOf = ({ flag }: ColumnQuestion): string => flag.replace(/-(.)/, (_, letter: string) => letter.toUpperCase());
 
 /** What stands for each answer in the command to repeat. */
 const PLACEHOLDERS: { readonly [flag in ColumnQuestion["flag"]]: string } = {
@@ -19,6 +19,7 @@ const PLACEHOLDERS: { readonly [flag in ColumnQuestion["flag"]]: string } = {
   node: "COLUMN",
   metric: "VALUE",
   event: "COLUMN=VALUE",
+  "far-readings": "KIND",
 };
 
 /**

@@ -2,16 +2,20 @@
 
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
-import type { ValueRange } from "../../recordings/models/api.ts";
-import type { NodeRange } from "./draft-scenario.ts";
+import { findValueRange, type ValueRange } from "../../recordings/models/api.ts";
+
+/** The range of one node's readings. */
+export interface NodeRange extends ValueRange {
+  readonly node: string;
+}
 
 /** Warns of an alarm that the log never reaches; `undefined` if it is reached, or has no fixed limit. */
 export function unreachedAlarmWarning(
   rule: FreeSettings | undefined,
-  extremes: ValueRange | undefined,
+  readings: Float64Array | undefined,
 ): string | undefined {
-  if (extremes === undefined) return undefined;
-  const { min, max } = extremes;
+  if (readings === undefined) return undefined;
+  const { min, max } = findValueRange([readings]);
   const [low, high] = ruleLimits(rule);
   const sides = [
     { beyond: high - max, words: `the highest reading is ${max}` },

@@ -14,11 +14,12 @@ import {
   type LogHints,
   summarizeLog,
 } from "../../importers/api.ts";
-import { findValueRange, type ValueRange } from "../../recordings/models/api.ts";
-import { checkAlarmFits, type ParsedAlarm } from "./alarm-option.ts";
+import { findValueRange } from "../../recordings/models/api.ts";
+import { type NodeRange, unreachedAlarmWarning } from "./alarm-coverage.ts";
+import { checkAlarmFits, fitAlarmToLog, type ParsedAlarm } from "./alarm-option.ts";
 import { checkLogEncoding } from "./log-encoding.ts";
 import { draftTextScenario } from "./messages-template.ts";
-import { renderNumericScenario } from "./readings-template.ts";
+import { renderNumericScenario, widenedDeadbandNotes } from "./readings-template.ts";
 import { shortLogWarnings } from "./scenario-template.ts";
 
 export interface DraftOptions {
@@ -33,11 +34,6 @@ export interface DraftOptions {
   readonly comparesFilters?: boolean;
 }
 
-/** The range of one node's readings. */
-export interface NodeRange extends ValueRange {
-  readonly node: string;
-}
-
 /** A drafted scenario, with notes on its log. */
 export interface ScenarioDraft {
   /** For a log of messages, this is the site alone: `draftTextComparison` adds the rest. */
@@ -50,8 +46,8 @@ export interface ScenarioDraft {
   readonly sentences: readonly string[];
   /** One per node named in the log. */
   readonly ranges: readonly NodeRange[];
-  /** Over the whole log; `undefined` for text logs. */
-  readonly extremes?: ValueRange;
+  /** All readings; `undefined` for text logs. */
+  readonly readings?: Float64Array;
   /** Log lines: which of their levels are alarms, if the user has not said so. */
   readonly levelQuestion?: ColumnQuestion | undefined;
   /** Text logs: the text of each distinct message, as the file has it. */
@@ -87,18 +83,22 @@ function draftForContent(file: string, content: LogText, options: DraftOptions):
   const summary = summarizeLog(detected, diagnoseRows(detected));
   const unit = options.unit ?? usableUnit(detected.unit) ?? alarm?.unit;
   checkAlarmFits(alarm, { isTextLog: false, unit }, fileName);
+  const fitted = alarm && fitAlarmToLog(alarm, rows.values);
+  const unreached = unreachedAlarmWarning(fitted?.rule, rows.values);
   const readings = summariseRecordings(nodes.map(({ values }) => values));
   return {
-    text: renderNumericScenario(detected, path, readings, { unit, alarm: alarm?.rule }),
+    text: renderNumericScenario(detected, path, readings, { unit, alarm: fitted?.rule }),
     isTextLog: false,
     unit,
     sentences: [
       formatLogSummary(summary),
       ...summary.warnings.map((warning) => `Note: ${warning}`),
-      ...(options.comparesFilters ? shortLogWarnings(detected) : []),
+      ...(options.comparesFilters ? [...widenedDeadbandNotes(detected, readings), ...shortLogWarnings(detected)] : []),
+      ...(fitted?.notes ?? []),
+      ...(unreached === undefined ? [] : [unreached]),
     ],
     ranges: (rows.nodeNames ?? []).map((node, at) => ({ node, ...findValueRange([nodes[at].values]) })),
-    extremes: findValueRange([rows.values]),
+    readings: rows.values,
   };
 }
 

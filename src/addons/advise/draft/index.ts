@@ -13,7 +13,6 @@ import { parseScenario } from "../../../scenario/load.ts";
 import { formatProblem } from "../../../scenario/problem.ts";
 import { OpenQuestionsError, type RecordingHints } from "../../importers/api.ts";
 import { OptionError } from "../logs/advice-options.ts";
-import { unreachedAlarmWarning } from "./alarm-coverage.ts";
 import { type DraftOptions, draftScenario } from "./draft-scenario.ts";
 import { inspectTracks } from "./inspect-tracks.ts";
 import { openRecordings, summariseRecordings, summariseSplit, windowsOn } from "./open-recordings.ts";
@@ -53,7 +52,7 @@ export function draftForLog(log: string, out: string | undefined, options: Omit<
   const draft = unlessTracks(log, () =>
     draftScenario(log, openLog(log), { ...options, folder, comparesFilters: true }),
   );
-  const { text, sentences, extremes, texts = [], minilmRunS, minilmGraceS } = draft;
+  const { text, sentences, texts = [], minilmRunS, minilmGraceS } = draft;
   if (draft.isTextLog) {
     const scenario = text + draftTextComparison(text, out ?? UNNAMED_FILE);
     checkDraft(scenario, out);
@@ -74,8 +73,7 @@ export function draftForLog(log: string, out: string | undefined, options: Omit<
     return { scenario, file: out ?? null, notes: sentences, minilmFlags, ...lateness, ...distilled };
   }
   checkDraft(text, out);
-  const warning = unreachedAlarmWarning(options.alarm?.rule, extremes);
-  return { scenario: text, file: out ?? null, notes: warning === undefined ? sentences : [...sentences, warning] };
+  return { scenario: text, file: out ?? null, notes: sentences };
 }
 
 /**

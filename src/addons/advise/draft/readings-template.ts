@@ -2,10 +2,25 @@
 
 import { duration } from "../../../../models/base/number-format.ts";
 import { coveringRange, type ReadingSummary } from "../../../../models/sensor/reading-summary.ts";
-import { finestDeadband } from "../../../scenario/defaults/vectors.ts";
+import { leastEqualDeadband } from "../../../scenario/defaults/vectors.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { DetectedLog } from "../../importers/api.ts";
 import { deploymentLines, openingLines, SHARED_LOG_NODES, sensorLines } from "./scenario-template.ts";
+
+/** Covers the log's noise, and lets Resonance's filter equal the others. One that suits the range of far events would withhold all else. */
+function draftDeadband({ farReadings }: DetectedLog, summary: ReadingSummary): number {
+  const { noiseBand } = summary;
+  return farReadings === "events" ? noiseBand : leastEqualDeadband(noiseBand, coveringRange([summary]), summary);
+}
+
+/** A note if the drafted deadband is wider than the log's noise. */
+export function widenedDeadbandNotes(log: DetectedLog, summary: ReadingSummary): readonly string[] {
+  const deadband = draftDeadband(log, summary);
+  if (deadband === summary.noiseBand) return [];
+  return [
+    `Note: The drafted deadband is ${deadband}, although ${summary.noiseBand} covers the log's noise. Over this range of readings, Resonance's encoder can equal no finer one.`,
+  ];
+}
 
 /**
  * @param path the log's path relative to the scenario's folder
@@ -19,11 +34,12 @@ export function renderNumericScenario(
 ): string {
   const withUnit = (amount: number) => (unit === undefined ? String(amount) : `${amount} ${unit}`);
   const { noiseBand } = summary;
-  const deadband = Math.max(noiseBand, finestDeadband(...coveringRange([summary])));
+  const deadband = draftDeadband(log, summary);
+  const { farReadings } = log;
   const { timestamp, value, node } = log.columns;
   const basis = deadband === noiseBand ? "just covers the log's noise" : "is the finest that the log's range allows";
   return `${openingLines(log, SHARED_LOG_NODES, "readings", `, one every ${duration(log.recordings.periodUs / 1e6)}`)}
-${sensorLines(log, { kind: "csv", file: path, timestamp, value, node })}
+${sensorLines(log, { kind: "csv", file: path, timestamp, value, node, farReadings })}
 audience:
   tolerance: ${withUnit(noiseBand)} # a smaller error counts as correct
 ${alarm === undefined ? "" : alarmLines(alarm)}

@@ -11,7 +11,7 @@ import type { FaultImpactReport } from "../../../run/result/fault-impact.ts";
 import { completedRuns } from "../../../study/study.ts";
 import type { LogHints } from "../../importers/api.ts";
 import { constantAlarmWarning, unreachedAlarmWarning } from "../draft/alarm-coverage.ts";
-import { checkAlarmFits } from "../draft/alarm-option.ts";
+import { checkAlarmFits, fitAlarmToLog } from "../draft/alarm-option.ts";
 import { draftScenario, type ScenarioDraft } from "../draft/draft-scenario.ts";
 import { OptionError, type ParsedOptions, problemSentences } from "./advice-options.ts";
 import { type Assumption, listAssumptions } from "./assumptions.ts";
@@ -57,12 +57,14 @@ export function openLogQuestion(
   notify: Notify,
 ): LogQuestion {
   checkAlarmFits(alarm, draft, "the log");
+  const fitted = alarm && fitAlarmToLog(alarm, draft.readings!);
   const warnings = [
-    unreachedAlarmWarning(alarm?.rule, draft.extremes),
-    constantAlarmWarning(alarm?.rule, draft.ranges),
+    ...(fitted?.notes ?? []),
+    unreachedAlarmWarning(fitted?.rule, draft.readings),
+    constantAlarmWarning(fitted?.rule, draft.ranges),
   ];
   for (const warning of warnings) if (warning !== undefined) notify(warning);
-  return { deployment, mayMiss, drafted: parse(draft.text) };
+  return { deployment: { ...deployment, alarm: fitted?.rule }, mayMiss, drafted: parse(draft.text) };
 }
 
 /**

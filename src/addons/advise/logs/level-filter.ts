@@ -16,7 +16,7 @@ const UNNAMED_UNIT = "units";
 /** Resonance's `threshold` for a change of the reading. */
 export const levelThreshold = (delta: number, sensorUnit = UNNAMED_UNIT): string => `${delta} ${sensorUnit}`;
 
-/** Gives Resonance's filter for each threshold; `undefined` for one that a scenario refuses as too fine. */
+/** Gives Resonance's filter for each threshold; `undefined` for one that is too fine for its encoder. */
 export function levelFilters(
   world: FreeSettings,
   sensorUnit: string | undefined,
@@ -27,7 +27,7 @@ export function levelFilters(
   return (delta) => {
     const protocols = { resonance: { threshold: levelThreshold(delta, sensorUnit), route: "tree" } };
     const opened = openScenarioText(JSON.stringify({ ...world, protocols }), request, readOnce);
-    return opened.ok ? filterOf(opened) : undefined;
+    return opened.ok && !opened.scenario.vectors?.coarser.length ? filterOf(opened) : undefined;
   };
 }
 

@@ -1,7 +1,7 @@
-/** What a column's cells show about the roles that it could have. Its heading plays no part. */
+/** What a column shows about the roles that it could have. Its heading can rule out a role, but never gives it one. */
 
-import { countsRows } from "../../../../models/data/table/node-column.ts";
-import { isGap } from "../../../../models/data/table/number.ts";
+import { countsRows, isNodeHeading } from "../../../../models/data/table/node-column.ts";
+import { isGap, unitInName } from "../../../../models/data/table/number.ts";
 import { type Column, cellKind } from "../../../input/log/column.ts";
 import { medianStep } from "../../../input/log/time-column.ts";
 
@@ -41,6 +41,13 @@ export function isTimeOrRowNumber({ kind, cells }: Column): boolean {
   return kind === "date" || kind === "clock" || (Number(cells[0]) <= 1 && countsRows(cells));
 }
 
+const COUNTER_HEADING = /seq|count|cnt|index|idx|record|entry|row|sample|^(?:#|n|no\.?|nr\.?)$/i;
+
+/** Whether row numbers start again so often that they may be the numbers of nodes that report in turn. */
+export function mayNumberNodes(column: Column): boolean {
+  return column.kind === "number" && !COUNTER_HEADING.test(column.name) && mayHoldNames(column);
+}
+
 /** Whether a column has numbers with a fraction, which name nothing. An address such as 10.0.0.11 has none. */
 export function hasFractions({ kind, cells }: Column): boolean {
   return kind === "number" && cells.some((cell) => /^\D?\d*[.,]\d*[1-9]\d*(?:[^\d.,]|$)/.test(cell));
@@ -70,6 +77,45 @@ export function isEvenSeries(timesUs: readonly number[]): boolean {
 /** Whether a column changes in a third of the rows. Even two nodes that report at random change it in half of them. */
 export function takesTurns({ cells }: Column): boolean {
   return cells.filter((cell, row) => row > 0 && cell !== cells[row - 1]).length * 3 >= cells.length;
+}
+
+/** With fewer values, the order of a column's numbers says little about them. Our choice. */
+const MIN_MEASURED_VALUES = 8;
+
+/**
+ * Whether a column's whole numbers are measured, and so name nothing: they have a unit, or they wander in small steps.
+ * @param groups columns of names, within whose rows it may do so
+ */
+export function isMeasured(column: Column, groups: readonly Column[]): boolean {
+  const { kind, name, unit, cells } = column;
+  if (kind !== "number" || isNodeHeading(name)) return false;
+  if (unitInName(unit === undefined ? name : `${name} (${unit})`) !== undefined) return true;
+  const ofFirst = groups.map((group) => cells.filter((_, row) => group.cells[row] === group.cells[0]));
+  return [cells, ...ofFirst].some(wanders);
+}
+
+/** Whether most changes go to one of the nearest values, both up and down. Nodes in turn go one way, and nodes at random to any value. */
+function wanders(cells: readonly string[]): boolean {
+  const values = cells.map((cell) => Number.parseFloat(cell)).filter((value) => !Number.isNaN(value));
+  const ranks = new Map([...new Set(values)].sort((a, b) => a - b).map((value, rank) => [value, rank]));
+  if (ranks.size < MIN_MEASURED_VALUES) return false;
+  const steps = values.slice(1).map((value, at) => ranks.get(value)! - ranks.get(values[at])!);
+  const changes = steps.filter((step) => step !== 0);
+  const small = changes.filter((step) => Math.abs(step) <= ranks.size / MIN_MEASURED_VALUES);
+  const upCount = small.filter((step) => step > 0).length;
+  return small.length * 3 >= changes.length * 2 && Math.min(upCount, small.length - upCount) * 4 >= small.length;
+}
+
+/** Headings of names. Those of places can only name nodes, whereas a sensor or topic may stand for a quantity. */
+const PLACE_HEADING = /^(?:node|device|mote|station|machine|host|room|location|site)[ _-]?(?:id|name)?$/i;
+const SENSOR_HEADING = /^(?:sensor|probe|entity|topic)[ _-]?(?:id|name)?$/i;
+
+/** Whether a column's heading leaves it no role but that of the nodes. */
+export const namesPlaces = ({ name }: Column): boolean => PLACE_HEADING.test(name);
+
+/** Whether a column says where readings come from, and so holds no values itself. */
+export function namesSources(column: Column): boolean {
+  return (namesPlaces(column) || SENSOR_HEADING.test(column.name)) && column.kind === "text" && !holdsReadings(column);
 }
 
 /** Whether the rows of one node differ in a column. */

@@ -3,6 +3,7 @@
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { LIST_COLUMN } from "../../../../models/data/table/json-records.ts";
 import { quoted, quotedList, shortList, splitNames } from "../../../../models/data/table/name-text.ts";
+import { isNodeHeading } from "../../../../models/data/table/node-column.ts";
 import { isGap, unitInName } from "../../../../models/data/table/number.ts";
 import { forEachRecord, isLoggerRecord } from "../../../../models/data/table/records.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
@@ -18,8 +19,12 @@ import {
   hasFractions,
   holdsReadings,
   isEvenSeries,
+  isMeasured,
   isTimeOrRowNumber,
   mayHoldNames,
+  mayNumberNodes,
+  namesPlaces,
+  namesSources,
   takesTurns,
   variesWithin,
 } from "./column-content.ts";
@@ -67,15 +72,20 @@ export function assignRoles(
   const node = typeof given.node === "string" ? requireColumn(columns, "node", given.node, fileName) : undefined;
   const event = typeof given.event === "string" ? findEvent(free, given.event, fileName) : undefined;
   const open = free.filter((column) => column !== node && !isTimeOrRowNumber(column));
+  const isSource = (column: Column) => namesSources(column) && open.some(holdsReadings);
   const candidates =
     given.value === undefined
-      ? listValueCandidates(open.length > 0 ? open : free.filter(holdsReadings), event?.column, countsOf)
+      ? listValueCandidates(
+          open.length > 0 ? open.filter((column) => !isSource(column)) : free.filter(holdsReadings),
+          event?.column,
+          countsOf,
+        )
       : findValues(columns, open, given.value, fileName);
   if (candidates.length === 0) throw noValuesError(logTable, fileName);
   const isValueOpen = given.value === undefined && (candidates.length > 1 || mayBeLines);
   const values = isValueOpen ? [] : candidates;
-  const others = open.filter((column) => !values.includes(column) && column !== event?.column);
   const unread = free.filter((column) => ![...values, node, event?.column].includes(column));
+  const others = unread.filter((column) => open.includes(column) || mayNumberNodes(column));
   const unanswered = { ...given, ...(values.length > 1 && { node: null, metric: null }) };
   const questions = [
     ...(isValueOpen ? [askValue(candidates, open, mayBeLines, countsOf)] : []),
@@ -164,12 +174,13 @@ function askValue(
 ): ColumnQuestion {
   const choices: ColumnChoice[] = candidates.map((column) => {
     const sample = quoted(countsOf(column).values.find((value) => !isGap(value)) ?? column.cells[0]);
-    return { name: column.name, about: column.heading === undefined ? sample : `${sample} (${column.heading})` };
+    const about = column.heading === undefined ? sample : `${sample} (${column.heading})`;
+    return { name: column.name, about, holds: holdsReadings(column) ? "readings" : "messages" };
   });
   const numbers = open.filter(({ kind }) => kind === "number");
-  if (mayBeLines) choices.push({ name: "text", about: "each line is a message" });
+  if (mayBeLines) choices.push({ name: "text", about: "each line is a message", holds: "lines" });
   else if (numbers.length > 1 && listUnits(numbers).length < 2)
-    choices.push({ name: ALL, about: "each column of numbers is a node" });
+    choices.push({ name: ALL, about: "each column of numbers is a node", holds: "nodes" });
   return { flag: "value", text: "Which column holds the readings or the messages?", choices };
 }
 
@@ -187,9 +198,16 @@ interface OpenColumns {
 function askOthers({ others, candidates, node, timesUs, countsOf }: OpenColumns, hints: LogHints): ColumnQuestion[] {
   const isEven = lazily(() => isEvenSeries(timesUs));
   // In an even series of rows, nodes or quantities would take turns.
-  const names = lazily(() =>
-    others.filter((column) => mayHoldNames(column) && (!isEven() || takesTurns(column)) && varies(countsOf(column))),
-  );
+  const names = lazily(() => {
+    const recurring = others.filter(
+      (column) => mayHoldNames(column) && (!isEven() || takesTurns(column)) && varies(countsOf(column)),
+    );
+    const groups = [
+      ...recurring.filter(({ kind, name }) => kind === "text" || isNodeHeading(name)),
+      ...(node ? [node] : []),
+    ];
+    return recurring.filter((column) => !isMeasured(column, groups));
+  });
   const ask = (flag: ColumnQuestion["flag"], text: string, none: string, choices: readonly ColumnChoice[]) =>
     choices.length === 0 ? [] : [{ flag, text, choices: [...choices, { name: NONE, about: none }] }];
   const nodes = (hints.node === undefined ? names() : []).map((column) => ({
@@ -198,7 +216,7 @@ function askOthers({ others, candidates, node, timesUs, countsOf }: OpenColumns,
   }));
   const readings = candidates.filter(holdsReadings);
   const metrics = (hints.metric === undefined && readings.length > 0 ? names() : [])
-    .filter((column) => column.kind === "text" && findBinaryStates(column) === undefined)
+    .filter((column) => column.kind === "text" && findBinaryStates(column) === undefined && !namesPlaces(column))
     .filter((column) => node === undefined || variesWithin(node, column))
     .map((column) => ({
       name: column.name,
@@ -206,7 +224,8 @@ function askOthers({ others, candidates, node, timesUs, countsOf }: OpenColumns,
       values: countsOf(column).values,
     }));
   const events = (hints.event === undefined && readings.length < candidates.length ? others : [])
-    .filter((column) => !hasFractions(column))
+    .filter((column) => !hasFractions(column) && !namesPlaces(column))
+    .filter((column) => countsOf(column).values.length <= MAX_STATES || !isMeasured(column, []))
     .flatMap((column) => toEventChoice(column, countsOf(column)));
   return [
     ...ask("node", "Which column names the nodes?", "all rows are of one node", nodes),

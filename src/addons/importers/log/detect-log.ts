@@ -5,13 +5,14 @@
 
 import { type LogText, sampleLog } from "../../../../models/data/table/sample.ts";
 import type { ColumnQuestion } from "../../../input/log/column-question.ts";
-import { LogError } from "../../../input/log/log-error.ts";
+import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import { DATE_ORDERS, type LogHints, resolveDeclined } from "../../../input/log/log-hints.ts";
 import { isNewestFirst } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import { isLineFormat, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
 import { holdsReadings } from "./column-content.ts";
 import { assignRoles } from "./column-roles.ts";
+import { settleFarReadings } from "./far-question.ts";
 import { findTimedTable } from "./find-table.ts";
 import { findLogTable, type LogTable, layoutFormat } from "./log-table.ts";
 import { OpenQuestionsError } from "./open-questions.ts";
@@ -26,12 +27,17 @@ import { type DetectedLog, readReadings } from "./read-readings.ts";
 export function detectAnyLog(text: LogText, fileName: string, hints: LogHints): DetectedLog | DetectedTextLog {
   const log = openLog(text, fileName, hints, findLogTable);
   const [value] = log.roles.values;
-  return value.kind === "text" && (isLineFormat(log.format.separator) || !holdsReadings(value))
-    ? readMessages(log)
-    : readReadings(log);
+  if (value.kind !== "text" || (!isLineFormat(log.format.separator) && holdsReadings(value)))
+    return settleFarReadings(readReadings(log), text, hints.farReadings);
+  if (hints.farReadings === undefined) return readMessages(log);
+  throw new LogError({
+    path: "value",
+    cause: `--far-readings is for a log of readings, but ${quotedCells([value.name])} of ${fileName} holds messages`,
+    cure: "Omit it, or name a column of numbers with --value",
+  });
 }
 
-/** Like {@link detectAnyLog}, for a log that must hold readings. */
+/** Like {@link detectAnyLog}, for a log that must hold readings. Its far readings are left to the sensor that replays it. */
 export function detectLog(text: LogText, fileName: string, hints: LogHints = {}): DetectedLog {
   const findTable: typeof findLogTable = (...log) => ({ ...findTimedTable(...log), mayBeLines: false });
   return readReadings(openLog(text, fileName, hints, findTable));

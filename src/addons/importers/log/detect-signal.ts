@@ -14,6 +14,7 @@ import {
   isNewestFirst,
   parseRowTimes,
   type TimeColumn,
+  UnitlessTimeError,
 } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import {
@@ -144,6 +145,9 @@ export function findTimeOfAnyDate(
   try {
     return findTimeColumn({ columns }, { timestamp }, fileName);
   } catch (error) {
+    // The rate settles the unit.
+    if (error instanceof UnitlessTimeError)
+      return { name: error.column.name, columns: [error.column], form: "any", isZoned: true, notes: [] };
     if (!(error instanceof LogError) || error.path !== "format.time") throw error;
     return findTimeColumn({ columns }, { timestamp, dateOrder: "day-month-year" }, fileName);
   }

@@ -1,13 +1,17 @@
 /** Detects a log file's table layout and its time columns. */
 
-import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { quotedList } from "../../../../models/data/table/name-text.ts";
 import { forEachRecord } from "../../../../models/data/table/records.ts";
 import { type LogSample, type LogText, sampleLog, shrinkSample } from "../../../../models/data/table/sample.ts";
 import type { Column } from "../../../input/log/column.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import type { LogHints } from "../../../input/log/log-hints.ts";
-import { findTimeColumn, findUnitlessTime, type TimeColumn } from "../../../input/log/time-column.ts";
+import {
+  findTimeColumn,
+  findUnitlessTime,
+  type TimeColumn,
+  UnitlessTimeError,
+} from "../../../input/log/time-column.ts";
 import { ACCEPTED_FORMS, describeText } from "../../../input/log/unsupported-formats.ts";
 import { isLineFormat, MAX_ROWS, SEPARATORS, type SeparatorName } from "../../recordings/models/api.ts";
 import { detectTable, type Table } from "./table-layout.ts";
@@ -47,6 +51,7 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
   if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
   if (table === undefined || time === undefined) throw unrecognisedError(table, sample.head, fileName, isJson);
   if (table.isOverfull) throw tooManyCellsError(table, fileName);
+  if (table.maySplitDecimals && hints.decimal !== "point") throw splitDecimalsError(table, fileName);
   return { table: withHeadings(table, sample.head), time };
 }
 
@@ -83,8 +88,8 @@ function scoreTable(table: Table, hints: LogHints, fileName: string): number {
     const hasNumbers = table.columns.some((column) => column.kind === "number" && !time.columns.includes(column));
     return baseScore + 8 + (hasNumbers ? 4 : 0);
   } catch (error) {
-    // Ambiguous dates still count as times; more rows may resolve them.
-    return baseScore + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
+    // Ambiguous times still count as times; more rows or an answer will resolve them.
+    return baseScore + (error instanceof LogError && error.answers !== undefined ? 12 : 0);
   }
 }
 
@@ -94,29 +99,10 @@ const AS_RECORDS =
   'Save one object for each reading, in pandas: frame.reset_index().to_json("out.json", orient="records", lines=True, date_format="iso")';
 const AS_TABLE_OR_LINES = `${ACCEPTED_FORMS}; in a log of messages, begin each line with such a time`;
 
-const TIME_UNITS = {
-  s: "seconds",
-  ms: "milliseconds",
-  us: "microseconds",
-  ns: "nanoseconds",
-  min: "minutes",
-  h: "hours",
-  d: "days",
-};
-
 /** Says what was recognised in a file without times. */
 function unrecognisedError(table: Table | undefined, head: string, fileName: string, isJson: boolean): LogError {
   const unitless = table && findUnitlessTime(table);
-  if (unitless !== undefined) {
-    return new LogError({
-      path: "timestamp",
-      cause: `The column ${quotedCells([unitless.name])} of ${fileName} holds times without a unit (${quotedCells(unitless.cells.slice(0, 2))})`,
-      cure: `Give the unit (s, ms, us, ns, min, h or d) in the header, or as in ${shellCommand("--timestamp", `${unitless.name} (s)`)}`,
-      answers: Object.fromEntries(
-        Object.entries(TIME_UNITS).map(([unit, word]) => [`${unitless.name} (${unit})`, word]),
-      ),
-    });
-  }
+  if (unitless !== undefined) return new UnitlessTimeError(unitless, fileName);
   const neither = `${fileName} is neither a log nor a known mesh file`;
   const kind = describeText(head);
   if (table === undefined && kind === undefined && !isJson) {
@@ -148,6 +134,14 @@ export function tooManyCellsError({ first }: Table, fileName: string): LogError 
     path: "file",
     cause: `Rows of ${fileName} have more cells (${first.length}) than column names (${quotedCells(first)}), so commas seem to be decimal separators too`,
     cure: "Save it with semicolons between the columns, or with decimal points",
+  });
+}
+
+function splitDecimalsError({ first }: Table, fileName: string): LogError {
+  return new LogError({
+    path: "format.decimal",
+    cause: `Rows of ${fileName} have more cells than column names, as in ${quotedCells([first.join(",")])}, so commas seem to be decimal separators too`,
+    cure: "Save it with semicolons between the columns, or with decimal points. If no number has a decimal comma, add --decimal point",
   });
 }
 

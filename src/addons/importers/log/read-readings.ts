@@ -1,6 +1,7 @@
 /** Reads a log of readings whose columns have their roles, and detects the notation of its numbers. */
 
 import { unitInName } from "../../../../models/data/table/number.ts";
+import type { FarReadingAnswer } from "../../../../models/sensor/far-readings.ts";
 import type { Column } from "../../../input/log/column.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import { type ColumnNames, isGoodQuality, type TableFormat } from "../../recordings/models/api.ts";
@@ -14,6 +15,8 @@ export interface DetectedLog extends ParsedLog {
   readonly unit: string | undefined;
   /** The other columns of numbers. */
   readonly otherValues: readonly string[];
+  /** Present if the file has far readings. */
+  readonly farReadings?: FarReadingAnswer;
 }
 
 /** @throws SettingError if the log is unreadable, or a hint is for messages */

@@ -10,6 +10,8 @@ import { detectLog, detectTextLog } from "./detect-log.ts";
 import { detectSignal } from "./detect-signal.ts";
 import { findLogTable, layoutFormat } from "./log-table.ts";
 import { OpenQuestionsError } from "./open-questions.ts";
+import type { DetectedTextLog } from "./read-messages.ts";
+import type { DetectedLog } from "./read-readings.ts";
 
 /** The sensor settings that detection fills in. */
 type DetectedSettings = { readonly format: TableFormat | undefined; readonly timestamp?: string };
@@ -43,9 +45,9 @@ export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Impo
     found.set(
       key,
       sensor.kind === "csv"
-        ? { format: detectFormat(sensor, log) }
+        ? detectFormat(sensor, log)
         : sensor.kind === "text"
-          ? { format: detectTextFormat(sensor, log) }
+          ? detectTextFormat(sensor, log)
           : detectSignal(log, baseName(file), sensor),
     );
   }
@@ -54,7 +56,14 @@ export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Impo
 }
 
 /** A log error may suggest flags, which belong to `init` and not to scenarios. */
-function toSettingError({ path, sentences }: LogError): SettingError {
+function toSettingError(error: LogError): SettingError {
+  const { path, sentences } = error;
+  const unit = error instanceof OpenQuestionsError && error.questions.find(({ flag }) => flag === "timestamp");
+  if (unit) {
+    const lines = unit.choices.map(({ name, about }) => `timestamp: ${JSON.stringify(name)} # ${about}`);
+    const hint = ["Write one of these lines under sensor:", ...lines].join("\n  ");
+    return new SettingError({ path, found: "times without a unit", expected: "their unit", cause: unit.text, hint });
+  }
   const [cause, remedy] = sentences;
   const flagNote = path === "file" ? "" : " Flags belong to resonance init, which writes sensor.format.";
   return new SettingError({
@@ -65,23 +74,38 @@ function toSettingError({ path, sentences }: LogError): SettingError {
   });
 }
 
-/** `undefined` if the format is unknown but every cell can be parsed on its own. */
-function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogText): TableFormat | undefined {
+const UNDETECTED: DetectedSettings = { format: undefined };
+
+/** The settings of a detected log. Its time column loses a unit that the scenario gave it, since the format then has that. */
+const toSettings = ({ format, columns }: DetectedLog | DetectedTextLog): DetectedSettings => ({
+  format,
+  timestamp: columns.timestamp,
+});
+
+/** Whether the default format would read the log only by a guess: of the unit of its times, or of what its commas mean. */
+function forbidsDefault(error: SettingError): error is LogError {
+  if (error instanceof OpenQuestionsError) return error.questions.some(({ flag }) => flag === "timestamp");
+  return error instanceof LogError && error.path === "format.decimal";
+}
+
+/** Gives no format if it is unknown but every cell can be parsed on its own. */
+function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogText): DetectedSettings {
   try {
-    return detectLog(log, baseName(file), { timestamp, value, node: node ?? null, metric: null }).format;
+    return toSettings(detectLog(log, baseName(file), { timestamp, value, node: node ?? null, metric: null }));
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
+    if (forbidsDefault(error)) throw toSettingError(error);
     try {
       readRows(log.pieces(), baseName(file), { timestamp, value, node });
-      return undefined;
+      return UNDETECTED;
     } catch {
       throw error instanceof LogError ? toSettingError(error) : error;
     }
   }
 }
 
-/** `undefined` if the default format serves, or none does; the sensor then names the setting at fault. */
-function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, log: LogText): TableFormat | undefined {
+/** Gives no format if the default one serves, or none does; the sensor then names the setting at fault. */
+function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, log: LogText): DetectedSettings {
   const fileName = baseName(file);
   let isReadable = false;
   try {
@@ -94,25 +118,25 @@ function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, 
     if (!(error instanceof SettingError)) throw error;
   }
   try {
-    const { format } = detectTextLog(log, fileName, {
+    const detected = detectTextLog(log, fileName, {
       timestamp,
       value,
       node: node ?? null,
       event: null,
       metric: null,
     });
-    // The default format would take a date in digits for Unix time.
-    return isReadable && format.time !== "log" && format.time !== "compact" ? undefined : format;
+    // The default format would take a date in digits, or an elapsed time, for Unix time.
+    return isReadable && !/^(?:log|compact|elapsed-.*)$/.test(detected.format.time) ? UNDETECTED : toSettings(detected);
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
-    if (isReadable) return undefined;
-    if (error instanceof OpenQuestionsError) throw toSettingError(error);
+    if (isReadable && !forbidsDefault(error)) return UNDETECTED;
+    if (error instanceof OpenQuestionsError || forbidsDefault(error)) throw toSettingError(error);
   }
   // If a column is misnamed, the file's own format lets the sensor list the right ones.
   try {
-    return layoutFormat(findLogTable(log, fileName, {}));
+    return { format: layoutFormat(findLogTable(log, fileName, {})) };
   } catch (error) {
-    if (error instanceof SettingError) return undefined;
+    if (error instanceof SettingError) return UNDETECTED;
     throw error;
   }
 }

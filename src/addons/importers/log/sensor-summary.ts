@@ -2,7 +2,7 @@
 
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { Importers } from "../../addon.ts";
-import { defaultFormat, hasKind, readRows, toRecordings } from "../../recordings/models/api.ts";
+import { defaultFormat, hasKind, readCsvLog } from "../../recordings/models/api.ts";
 import { formatLogSummary, summarizeLog } from "./log-summary.ts";
 
 /** Summarises the readings as a run parses them; `undefined` unless the sensor is a CSV file. */
@@ -13,8 +13,7 @@ export function summariseCsvSensor(...[sensor, unit, text]: Parameters<Importers
   const columns = { timestamp, value, node };
   const chunks = text.long?.(sensor.file) ?? [text(sensor.file)];
   const format = sensor.format ?? defaultFormat(chunks, fileName, columns);
-  const rows = readRows(chunks, fileName, columns, format);
-  const recordings = toRecordings(rows, fileName, format);
+  const { rows, recordings } = readCsvLog(chunks, fileName, columns, format, sensor.farReadings);
   const nothingElse = { otherValues: [], notes: [] };
   const summary = summarizeLog({ fileName, columns, format, rows, recordings, unit, ...nothingElse });
   return { data: { ...summary, minimum: summary.min, maximum: summary.max }, line: formatLogSummary(summary) };

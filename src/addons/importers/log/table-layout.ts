@@ -24,6 +24,8 @@ export interface Table {
   readonly first: readonly string[];
   /** Whether most rows have more cells than there are names. */
   readonly isOverfull: boolean;
+  /** Whether its surplus cells are empty, and yet look pushed out by decimal commas. */
+  readonly maySplitDecimals: boolean;
 }
 
 interface Row {
@@ -82,7 +84,29 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   return {
     ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start].cells },
     isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
+    maySplitDecimals:
+      separator === "comma" && header.names !== undefined && maySplitDecimals(rows, header.names.cells.length),
   };
+}
+
+const hasSplitNumber = ({ cells }: Row): boolean =>
+  cells.some((cell, at) => /^[+\u2212-]?\d{1,7}$/.test(cell) && /^\d+$/.test(cells[at + 1] ?? ""));
+
+/**
+ * Each decimal comma adds a cell to its row. A separator at the end of each row does too, so a single surplus cell counts only in a table
+ * without decimal points, where some rows lack it or it follows a further empty cell.
+ */
+function maySplitDecimals(rows: readonly Row[], nameCount: number): boolean {
+  const longer = rows.filter(
+    ({ cells }) => cells.length > nameCount && cells.slice(nameCount).every((cell) => cell === ""),
+  );
+  const isUsual = (some: readonly Row[]): boolean => some.length * 2 > longer.length;
+  if (!isUsual(longer.filter(hasSplitNumber))) return false;
+  if (isUsual(longer.filter(({ cells }) => cells.length > nameCount + 1))) return true;
+  if (rows.some(({ cells }) => cells.some((cell) => /^[+-]?\d{0,7}\.\d+$/.test(cell)))) return false;
+  // The last row may be cut short.
+  const isUneven = rows.slice(0, -1).some(({ cells }) => cells.length === nameCount);
+  return isUneven || longer.every(({ cells }) => cells[nameCount - 1] === "");
 }
 
 /** Where a column's numbers all have one label, as in Temp=17.1, that label is its heading. */

@@ -3,6 +3,7 @@
 import { count } from "../../../../models/base/number-format.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { quotedText } from "../../../../models/base/text-table.ts";
+import { US_PER_S } from "../../../../models/base/units.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import type { MessageLogSummary } from "../../../features/log-summary/index.ts";
 import { findGaps, traceWarnings } from "../../recordings/models/api.ts";
@@ -25,6 +26,7 @@ export function inspectTextLog(detected: DetectedTextLog): TextLogInspection {
   return {
     ...{ file: fileName, rows: rows.values.length, nodes: recordings.nodes.length, texts: texts.length },
     ...{ aboutEvents: columns.event === undefined ? null : eventRowCount, first: texts[0], columns },
+    spanS: recordings.nodes.reduce((us, { timesUs }) => Math.max(us, timesUs.at(-1)!), 0) / US_PER_S,
     eventValues: eventValues ?? null,
     priority: levels ? { column: levels.name, values: levels.values! } : null,
     notes: readingNotes(detected),

@@ -1,5 +1,6 @@
 /** What other add-ons use to parse and replay recordings. Simulated code may import it. */
 export { ALARM_RULES, type AlarmRule, eventWindows, isNoEvent } from "./recording/event-column.ts";
+export { type FarRows, findFarRows } from "./recording/far-rows.ts";
 export { type Recording, type Recordings, toRecordings } from "./recording/recording.ts";
 export { type CellReader, isGoodQuality, MAX_COLUMNS, MAX_ROWS, type Rows, readRows } from "./recording/rows.ts";
 export { type MeasuredRate, measureRates } from "./recording/signal-rates.ts";
@@ -17,6 +18,7 @@ export {
 export type { StateColumn } from "./recording/state-column.ts";
 export { TextCollector } from "./recording/text-log.ts";
 export { findValueRange, type ValueRange } from "./recording/value-range.ts";
+export { readCsvLog } from "./sensor/csv/csv-log.ts";
 export { csvParameters } from "./sensor/csv/csv-sensor.ts";
 export { findGaps, traceWarnings } from "./sensor/csv/csv-warnings.ts";
 export { logSensor } from "./sensor/csv/log-sensor.ts";

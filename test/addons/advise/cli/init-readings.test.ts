@@ -36,7 +36,12 @@ it("drafts the released rows with equal filters, no pause, and lifetimes that di
 });
 
 it("drafts a deadband that runs where one outlier widens the range", async () => {
-  const { protocols } = await json("run", await draft("outlier", wave.with(200, 60_000), 60), "--only", "resonance");
+  const { protocols } = await json(
+    "run",
+    await draft("outlier", wave.with(200, 60_000), 60, "--far-readings", "events"),
+    "--only",
+    "resonance",
+  );
   expect(protocols.resonance.metrics.deliveryRatio).toBeGreaterThan(0.99);
 });
 
@@ -57,7 +62,7 @@ it("counts noise at the limit as one alarm, and as several without the hysteresi
 
 it("ends an alarm whose limit is closer to the normal readings than the tolerance", async () => {
   const pulses = Array.from({ length: 100 }, (_, i) => (i % 20 === 10 ? 50 : 0));
-  const file = await draft("pulses", pulses, 60, "--alarm", ">1");
+  const file = await draft("pulses", pulses, 60, "--alarm", ">1", "--far-readings", "events");
   const { protocols } = await json("run", file, "--only", "mqtt", "--set", "nodes.count=1");
   expect(protocols.mqtt.metrics.events).toBe(5);
 });

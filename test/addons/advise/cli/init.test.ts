@@ -48,7 +48,10 @@ describe("the scenario drafted for a log", () => {
     const number = fc.double({ min: -1e9, max: 1e9, noNaN: true });
     await fc.assert(
       fc.property(fc.array(number, { minLength: 2, maxLength: 60 }), (values) => {
-        const { settings } = drafted(log("time,value", (time, i) => `${time},${values[i]}`, values.length));
+        const { settings } = drafted(
+          log("time,value", (time, i) => `${time},${values[i]}`, values.length),
+          { hints: { farReadings: "events" } },
+        );
         expect(settings.sensor).toMatchObject({ kind: "csv", file: "my log.csv", timestamp: "time" });
         expect(Object.keys(settings.protocols)).toContain("resonance-tree");
       }),
@@ -155,7 +158,7 @@ describe("the scenario drafted for a log", () => {
 });
 
 describe("a draft", () => {
-  const failing = log("time,value", (time, i) => `${time},${50 + (i % 2) + (i % 500 >= 490 ? 40 : 0)}`, 1000);
+  const failing = log("time,value", (time, i) => `${time},${50 + (i % 2) + (i % 500 >= 450 ? 40 : 0)}`, 1000);
 
   it("has no alarm unless one is given", () => {
     expect(drafted(failing).scenario).not.toMatch(/alarm/);
@@ -181,7 +184,7 @@ it("prints a command that drafts the log once its placeholders are answered", as
   expect([code, stdout]).toEqual([2, ""]);
   expect(stderr).toMatch(/^ {2}--value pump-2 +"2\.9"$/m);
   expect(stderr.trimEnd()).toMatch(/ init scenarios\/data\/pump-vibration-sample.csv --alarm ">7.1" --value COLUMN$/);
-  expect((await called(...words, "--value", "pump-2")).code).toBe(0);
+  expect((await called(...words, "--value", "pump-3")).code).toBe(0);
 });
 
 it("warns if the selected column never reaches the alarm limit", async () => {

@@ -10,7 +10,7 @@ describe("parseAlarm", () => {
   it.each([
     [">62 °C", { above: "62 °C" }, "°C"],
     ["above 62", { above: 62 }, undefined],
-    ["≤ -5.5 °C", { below: "-5.5 °C" }, "°C"],
+    ["under -5.5 °C", { below: "-5.5 °C" }, "°C"],
     ["<5 °C or >30 °C", { outside: ["5 °C", "30 °C"] }, "°C"],
     [">30 or <5", { outside: [5, 30] }, undefined],
     [">7,5 °C", { above: "7.5 °C" }, "°C"],
@@ -98,7 +98,7 @@ describe("an alarm that the log never reaches", () => {
     [{ rate: { change: "1 °C", within: "1 h" } }, undefined],
     [undefined, undefined],
   ])("%j", (rule, words) => {
-    const beyond = unreachedAlarmWarning(rule, { min: 50, max: 114.5 });
+    const beyond = unreachedAlarmWarning(rule, Float64Array.of(50, 114.5));
     expect(beyond).toEqual(words && expect.stringContaining(`: ${words}.`));
   });
 });

@@ -18,7 +18,7 @@ const log = temporary.write(
 );
 const world = {
   title: "Steps",
-  sensor: { kind: "csv", file: log },
+  sensor: { kind: "csv", file: log, timestamp: "timestamp (s)" },
   nodes: { count: 1, bootSpread: "0 s", clockDrift: "0 ppm" },
   topology: { kind: "line" },
   reporting: { silence: "off" },

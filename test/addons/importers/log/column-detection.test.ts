@@ -81,9 +81,9 @@ describe("the unit in a column header", () => {
   });
 
   it("is checked against the scenario's unit", () => {
-    for (const value of ["Temp (°F)", "temp_f", "A (°C) + B (°F)"])
+    for (const value of ["Temp (°F)", "temp_degf", "A (°C) + B (°F)"])
       expect(headingUnitWarnings(value, "°C")).toHaveLength(1);
-    for (const value of ["Temp (deg C)", "temp_c", "tank_a", "Temp"])
+    for (const value of ["Temp (deg C)", "temp_c", "freezer_f", "tank_a", "Temp"])
       expect(headingUnitWarnings(value, "°C")).toEqual([]);
   });
 });

@@ -17,7 +17,7 @@ describe("the column of values", () => {
 
   it("is asked for if several columns change, with a cell of each", () => {
     const [question, ...others] = questionsOf(pond("BV (Volts),DO (mg/l)"));
-    expect(question.choices.slice(0, 2)).toEqual([
+    expect(question.choices.slice(0, 2)).toMatchObject([
       { name: "BV (Volts)", about: '"3.5"' },
       { name: "DO (mg/l)", about: '"8.000"' },
     ]);

@@ -131,12 +131,11 @@ describe("a log", () => {
     expect(log).toMatchObject({ rows: 12, periodS: 600, value: "temperature", nodes: ["a84041000181"], warnings: [] });
   });
 
-  it("rejects small numbers as timestamps unless the column is requested", () => {
+  it("asks for the unit of small numbers as timestamps, even if their column is named", () => {
     const text = `time,temp\n${lines((r) => `${r.i},${r.value}`)}`;
     expect(choicesOf(text).timestamp).toEqual(expect.arrayContaining(["time (s)", "time (ms)", "time (min)"]));
     expect(understood(text, { timestamp: "time (min)" }).spanS).toBe(660);
-    const seconds = understood(text, { timestamp: "time" });
-    expect([seconds.spanS, seconds.warnings.join()]).toEqual([11, expect.stringContaining("time (ms)")]);
+    expect(choicesOf(text, { timestamp: "time" })).toEqual(choicesOf(text));
   });
 
   it("accepts times of day without a date, across midnight", () => {

@@ -15,7 +15,10 @@ describe("the value column", () => {
     const heads = ["            Temp    Hi   Out", "Date  Time   Out  Temp   Hum"];
     const lines = [...heads, ...rows((i) => `01/12/26 ${at(i).slice(11, 16)} ${temperature(i)} 99.5 ${50 + (i % 7)}`)];
     const hints = { dateOrder: "day-month-year", node: "none" } as const;
-    expect(questionsOf(lines.join("\n"), hints)[0].choices[0]).toEqual({ name: "Out", about: '"21.00" (Temp Out)' });
+    expect(questionsOf(lines.join("\n"), hints)[0].choices[0]).toMatchObject({
+      name: "Out",
+      about: '"21.00" (Temp Out)',
+    });
     expect(read(lines, { ...hints, value: "Out" }).rows.values[0]).toBe(21);
   });
 

@@ -99,6 +99,11 @@ export const LOG_FORMAT_FIELDS: readonly FormField[] = [
   },
   { name: "timezone", label: "Time zone", example: "Europe/Berlin", width: "10rem" },
   { name: "decimal", label: "1.234 is", options: { "": "detect", point: "between 1 and 2", comma: "above 1000" } },
+  {
+    name: "far-readings",
+    label: "Readings far from the rest are",
+    options: { "": "ask", faults: "faults", events: "real events" },
+  },
 ];
 
 const FIELDS_BY_NAME = new Map(

@@ -1,11 +1,16 @@
 /** The form that asks what an uploaded log's columns mean. */
 
-import { type ColumnQuestion, toAnswer } from "../../../../input/log/column-question.ts";
+import {
+  type ColumnChoice,
+  type ColumnQuestion,
+  remainingChoices,
+  toAnswer,
+} from "../../../../input/log/column-question.ts";
 import { make } from "../dom.ts";
 import type { FormValues } from "./log-form.ts";
 
 /**
- * A list for each question. Those that are left open are asked again, unless other answers make them needless.
+ * A list for each question, with what the answers above it leave open. Those that get no answer are asked again.
  * @param onAnswers receives the values of the format's fields
  */
 export function createQuestionForm(
@@ -20,6 +25,13 @@ export function createQuestionForm(
     ...fields.map(({ element }) => element),
     make("p", {}, make("button", { type: "submit", class: "log-go" }, "Read the log")),
   );
+  form.addEventListener("change", () => {
+    const earlier: ColumnChoice[] = [];
+    for (const [at, { narrow, chosen }] of fields.entries()) {
+      narrow(remainingChoices(questions[at], earlier));
+      earlier.push(...[chosen() ?? []].flat());
+    }
+  });
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const answers = fields.map(({ answer }, at) => [questions[at].flag, answer()]);
@@ -32,7 +44,7 @@ function createQuestionField({ flag, text, choices }: ColumnQuestion) {
   const options = choices.map(({ name, about }) => make("option", { value: name }, `${name}: ${about}`));
   const columns = make("select", { name: `ask-${flag}` }, make("option", { value: "" }, "choose …"), ...options);
   const values = make("div");
-  const chosen = () => choices[columns.selectedIndex - 1];
+  const chosen = (): ColumnChoice | undefined => choices[columns.selectedIndex - 1];
   columns.addEventListener("change", () => {
     const attributes = { type: flag === "metric" ? "radio" : "checkbox", name: `ask-${flag}-values` };
     const boxes = (chosen()?.values ?? []).map((value) =>
@@ -47,5 +59,13 @@ function createQuestionField({ flag, text, choices }: ColumnQuestion) {
     return picked.length === 0 ? undefined : toAnswer(flag, choice, picked);
   };
   const list = make("div", { class: "log-fields" }, make("label", {}, make("span", {}, text), columns));
-  return { element: make("div", {}, list, values), answer };
+  const element = make("div", {}, list, values);
+  const narrow = (left: readonly ColumnChoice[]): void => {
+    element.hidden = left.length === 0;
+    for (const [at, option] of options.entries()) option.hidden = option.disabled = !left.includes(choices[at]);
+    if (left.some((choice) => choice === chosen())) return;
+    columns.selectedIndex = 0;
+    values.replaceChildren();
+  };
+  return { element, answer, chosen, narrow };
 }

@@ -111,7 +111,8 @@ function createForm(presets: FormValues) {
 function toParseOptions(values: FormValues): UploadedLog["hints"] {
   const { timestamp, value, node, event, metric, timezone, decimal } = values;
   const hints = { timestamp, value, node, event, metric, timezone, decimal };
-  return { ...hints, endTime: values["end-time"], dateOrder: values["date-order"] } as UploadedLog["hints"];
+  const { "end-time": endTime, "date-order": dateOrder, "far-readings": farReadings } = values;
+  return { ...hints, endTime, dateOrder, farReadings } as UploadedLog["hints"];
 }
 
 function toAdviceOptions(values: FormValues) {

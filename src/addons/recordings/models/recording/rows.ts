@@ -20,6 +20,7 @@ import {
   TIMESTAMP_FORMS,
   timeReader,
 } from "../../../../../models/data/table/time-format.ts";
+import { type FarLimits, isFar } from "../../../../../models/sensor/far-readings.ts";
 import {
   type Column,
   type ColumnLayout,
@@ -92,6 +93,12 @@ interface MessageColumns {
   readonly unread: readonly string[];
 }
 
+/** What a {@link CellReader} returns for a faulty reading, which counts as missing. */
+export const FAULTY = Number.POSITIVE_INFINITY;
+
+/** A table's format, with the limits beyond which its readings are faulty. */
+type RowFormat = TableFormat & { readonly faultLimits?: FarLimits | undefined };
+
 /**
  * Converts a cell to a number; NaN if it is empty.
  * @param event the event cell, or ""
@@ -109,7 +116,7 @@ export function readRows(
   pieces: TextChunks,
   fileName: string,
   requested: ColumnNames,
-  format?: TableFormat,
+  format?: RowFormat,
   readCell?: CellReader,
 ): Rows {
   const tableFormat = format ?? defaultFormat(pieces, fileName, requested);
@@ -212,7 +219,7 @@ class RowReader {
 
   constructor(
     layout: ColumnLayout,
-    format: TableFormat,
+    format: RowFormat,
     headings: Headings,
     areMessages: boolean,
     mayBeStates: readonly Column[],
@@ -232,7 +239,7 @@ class RowReader {
       this.#parseTime = (cells) => read(times.map((at) => (cells[at] ?? "").trim()));
     }
     this.#parseEndTime = timeReader(format);
-    this.#parseValue = readCell ?? valueReader(format);
+    this.#parseValue = readCell ?? withFaults(valueReader(format), format.faultLimits);
     this.#isClock = format.time === "clock";
     this.#isElapsed = format.time.startsWith("elapsed");
     this.#isLines = isLineFormat(format.separator);
@@ -294,7 +301,7 @@ class RowReader {
     const cellAt = (index: number) => (cells[index] ?? "").trim();
     const text = cellAt(at);
     const number = this.#parseValue(text, event === undefined ? "" : cellAt(event), line, quantities.map(cellAt));
-    if (Number.isNaN(number) || this.#gaps.includes(number)) {
+    if (!Number.isFinite(number) || this.#gaps.includes(number)) {
       if (!Number.isNaN(number) || isGap(text)) this.#emptyCount++;
       this.#skip({ setting: "value", cell: text, line });
       return false;
@@ -384,6 +391,14 @@ function valueReader({ states, decimal, grouped, unit }: TableFormat): (cell: st
   return (cell) => {
     const state = states.indexOf(cell);
     return state < 0 ? Number.NaN : state;
+  };
+}
+
+function withFaults(read: (cell: string) => number, limits: FarLimits | undefined): (cell: string) => number {
+  if (limits === undefined) return read;
+  return (cell) => {
+    const value = read(cell);
+    return isFar(value, limits) ? FAULTY : value;
   };
 }
 

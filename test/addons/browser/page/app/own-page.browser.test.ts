@@ -11,6 +11,7 @@ import { encodeShareLink } from "../../../../../src/addons/browser/page/ask/shar
 import { called } from "../../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, type OpenedPage, openPage, overflowOf } from "../../../../reports/page/browser.ts";
+import { logOf, wave } from "../../../../support/reading-logs.ts";
 import { sweepHere } from "../../../../support/threads-here.ts";
 import { archive, gzip } from "../../../importers/packed/support.ts";
 
@@ -162,6 +163,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
       temporary.write("journal.csv", ["time,unit,cause,grade", ...rows].join("\n")),
     );
     await page.selectOption("[name=ask-value]", "cause");
+    expect(await page.locator("[name=ask-node] option[value=cause]").isDisabled()).toBe(true);
     await page.selectOption("[name=ask-node]", "unit");
     await page.selectOption("[name=ask-event]", "grade");
     await page.check(".log-questions input[value=severe]");
@@ -169,6 +171,15 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     await page.click(".log-questions button");
     await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("24 messages of 2 sensors");
     expect(await page.inputValue("[name=event]")).toBe("grade=severe");
+  });
+
+  it("asks whether far readings are faults or events", async () => {
+    const { page } = opened;
+    await page.setInputFiles("#log-file", temporary.write("glitch.csv", logOf(wave(50, 48).with(9, 3316))));
+    await page.selectOption("[name=ask-far-readings]", "faults");
+    await page.click(".log-questions button");
+    await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("49 readings");
+    expect(await page.inputValue("[name=far-readings]")).toBe("faults");
   });
 
   it("analyses and animates a mesh from a link file and a position file", async () => {

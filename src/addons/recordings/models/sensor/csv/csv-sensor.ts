@@ -4,13 +4,15 @@ import { defineModel, describe, quantity, real } from "../../../../../../models/
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { baseName } from "../../../../../../models/data/table/name-text.ts";
+import { unitInName } from "../../../../../../models/data/table/number.ts";
 import { mergeWindows } from "../../../../../../models/sensor/alarm-windows.ts";
+import { FAR_READING_ANSWERS, type FarReadingAnswer } from "../../../../../../models/sensor/far-readings.ts";
 import { ABSENT_PERIODS, type Sensor, type SensorContext } from "../../../../../../models/sensor/sensor.ts";
-import { type Recording, toRecordings } from "../../recording/recording.ts";
-import { readRows } from "../../recording/rows.ts";
+import type { Recording } from "../../recording/recording.ts";
 import { readWindows } from "../../recording/windows-file.ts";
 import { formatParameters } from "../../table/format.ts";
-import { headingUnit, headingUnitWarnings } from "./csv-warnings.ts";
+import { readCsvLog } from "./csv-log.ts";
+import { headingUnitWarnings } from "./csv-warnings.ts";
 import { partsParameter } from "./log-excerpts.ts";
 import { logSensor } from "./log-sensor.ts";
 
@@ -87,6 +89,12 @@ export const csvParameters = describe({
     members: formatParameters,
     doc: "Table format; resonance init detects it and writes it here.",
   },
+  farReadings: {
+    type: "choice",
+    options: Object.keys(FAR_READING_ANSWERS) as FarReadingAnswer[],
+    optional: true,
+    doc: "What the readings are that lie far from the rest of the log: faults, which count as missing, or real events. It is asked for if there are any.",
+  },
   windows: {
     type: "file",
     optional: true,
@@ -119,10 +127,10 @@ export const csv = defineModel({
   source: "own definition; time order, gaps and truth as documented with its settings",
   parameters: csvParameters,
   build(settings, context: SensorContext): Sensor {
-    const { file, timestamp, value, node, speedup, parts, format, windows, truth } = settings;
+    const { file, timestamp, value, node, speedup, parts, format, farReadings, windows, truth } = settings;
     const fileName = baseName(file);
-    const rows = readRows(context.long?.(file) ?? [context.text(file)], fileName, { timestamp, value, node }, format);
-    const recordings = toRecordings(rows, fileName, format);
+    const pieces = context.long?.(file) ?? [context.text(file)];
+    const { rows, recordings, far } = readCsvLog(pieces, fileName, { timestamp, value, node }, format, farReadings);
     const { originUs, periodUs } = recordings;
     const readListed = (path: string) => {
       const notes: string[] = [];
@@ -139,12 +147,14 @@ export const csv = defineModel({
       });
     }
     const rule = truth && { change: truth.change, holdUs: truth.hold, absentAfterUs: ABSENT_PERIODS * periodUs };
+    const eventLimits = far && farReadings === "events" ? [far.limits] : undefined;
     const annotate = ({ timesUs, values }: Recording) => ({
       windows: rule === undefined ? listed?.windows : detectStateChanges(timesUs, values, rule),
     });
     return {
-      ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, noun: "reading" }),
-      statesUnit: value.split(" + ").some(headingUnit),
+      ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, eventLimits, noun: "reading" }),
+      ...(far && farReadings !== "faults" && { farReadingsQuestion: far.question }),
+      statesUnit: value.split(" + ").some(unitInName),
       unitWarnings: (sensorUnit) => headingUnitWarnings(value, sensorUnit),
     };
   },

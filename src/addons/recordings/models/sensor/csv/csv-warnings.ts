@@ -68,11 +68,6 @@ export function traceWarnings(input: TraceWarningInput): Diagnostic[] {
   return [...rowWarnings(input), ...(input.noun === "reading" ? readingWarnings(input) : [])];
 }
 
-/** The unit that a column's heading names beyond doubt, if any. */
-export function headingUnit(name: string): string | undefined {
-  return /_[agmlvw]$/i.test(name) ? undefined : unitInName(name); // tank_a is not in amperes
-}
-
 /**
  * Warns of a column whose heading names another unit than the scenario's, since readings are not converted.
  * @param value column names, joined by " + "
@@ -86,7 +81,7 @@ export function headingUnitWarnings(value: string, sensorUnit: string | undefine
       .replace("μ", "u")
       .replace("lux", "lx");
   for (const name of value.split(" + ")) {
-    const unit = headingUnit(name);
+    const unit = unitInName(name);
     if (unit !== undefined && sensorUnit !== undefined && plain(unit) !== plain(sensorUnit))
       return [
         diagnose(

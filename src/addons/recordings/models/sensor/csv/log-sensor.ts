@@ -30,6 +30,7 @@ export interface ReplayLog extends Pick<TraceWarningInput, "fileName" | "rows" |
   readonly speedup: number;
   /** `undefined` replays the whole log. */
   readonly parts: LogExcerpts | undefined;
+  readonly eventLimits?: LogMapping["eventLimits"];
 }
 
 /**
@@ -90,7 +91,7 @@ export function logSensor(log: ReplayLog): Sensor {
 }
 
 function createLogMapping(
-  { rows, recordings, speedup, parts }: ReplayLog,
+  { rows, recordings, speedup, parts, eventLimits }: ReplayLog,
   recording: Recording,
   annotations: RecordingAnnotations,
   node: number,
@@ -103,6 +104,7 @@ function createLogMapping(
     originUs,
     periodUs,
     speedup,
+    ...(eventLimits && { eventLimits }),
     whole: lazily(() => {
       const lengthUs = timesUs.at(-1)! + periodUs;
       const trace = { ...createTrace({ timesUs, values }, 1, annotations.windows), messages: annotations.messages };

@@ -5,10 +5,12 @@ import { defineModel, describe, type Values } from "../../../../../../models/bas
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import { baseName } from "../../../../../../models/data/table/name-text.ts";
 import { numberReader } from "../../../../../../models/data/table/number.ts";
+import { type FarLimits, isFar } from "../../../../../../models/sensor/far-readings.ts";
 import type { Sensor, SensorContext } from "../../../../../../models/sensor/sensor.ts";
 import { EventColumn, eventWindows } from "../../recording/event-column.ts";
+import { findFarRows } from "../../recording/far-rows.ts";
 import { type Recording, toRecordings } from "../../recording/recording.ts";
-import { type CellReader, readRows } from "../../recording/rows.ts";
+import { type CellReader, FAULTY, readRows } from "../../recording/rows.ts";
 import { defaultFormat } from "../../table/default-format.ts";
 import { GrowingArray } from "../../table/growing-array.ts";
 import { csvParameters } from "../csv/csv-sensor.ts";
@@ -49,6 +51,7 @@ const parameters = describe({
   },
   node: csvParameters.node,
   format: csvParameters.format,
+  farReadings: csvParameters.farReadings,
   speedup: csvParameters.speedup,
   parts: csvParameters.parts,
   machine: {
@@ -77,9 +80,14 @@ export const quantities = defineModel({
   },
 });
 
-/** See {@link logSensor}. */
-function createLogSensor(file: string, settings: LogSettings, context: SensorContext): Sensor {
-  const { timestamp, event, node, speedup, parts } = settings;
+/** @param faultLimits by quantity; a row with a faulty reading counts as missing */
+function readLog(
+  file: string,
+  settings: LogSettings,
+  context: SensorContext,
+  faultLimits: readonly (FarLimits | undefined)[] = [],
+) {
+  const { timestamp, event, node } = settings;
   const fileName = baseName(file);
   const pieces = context.long?.(file) ?? [context.text(file)];
   const [first, ...others] = settings.quantities.map(({ name }) => name);
@@ -93,6 +101,7 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
   const readRow: CellReader = (cell, label, line, otherCells) => {
     const row = [cell, ...otherCells].map(parseNumber);
     if (row.some(Number.isNaN)) return Number.NaN;
+    if (faultLimits.some((limits, i) => limits !== undefined && isFar(row[i], limits))) return FAULTY;
     row.forEach((reading, i) => {
       extents[i].add(reading);
       collected.push(reading);
@@ -101,13 +110,29 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
     return collected.length / row.length - 1;
   };
   const rows = readRows(pieces, fileName, columns, format, readRow);
-  const unpacked = toRecordings(rows, fileName, format);
+  return { rows, unpacked: toRecordings(rows, fileName, format), readings: collected.values(), extents, events };
+}
+
+/** See {@link logSensor}. */
+function createLogSensor(file: string, settings: LogSettings, context: SensorContext): Sensor {
+  const { event, speedup, parts } = settings;
+  const fileName = baseName(file);
+  const count = settings.quantities.length;
+  const whole = readLog(file, settings, context);
+  const far = settings.quantities.map(({ name }, i) => {
+    const read = (row: number) => whole.readings[row * count + i];
+    const nodes = whole.unpacked.nodes.map(({ values, lines }) => ({ values: values.map(read), lines }));
+    return findFarRows(nodes, `${name} in ${fileName}`);
+  });
+  const question = far.flatMap((rows) => rows?.question ?? []).join(" ");
+  const hasFaults = question !== "" && settings.farReadings === "faults";
+  const farLimits = far.map((rows) => rows?.limits);
+  const eventLimits = settings.farReadings === "events" ? farLimits : undefined;
+  const { rows, unpacked, readings, extents, events } = hasFaults ? readLog(file, settings, context, farLimits) : whole;
   const maxSteps = maxStepsPerQuantity(extents.length);
   const quantities = new PackedQuantities(
     settings.quantities.map(({ name, unit = "", range }, i) => ({ name, unit, range, ...extents[i].steps(maxSteps) })),
   );
-  const readings = collected.values();
-  const count = settings.quantities.length;
   const packRow = (row: number) => quantities.numberOf(readings.subarray(row * count, (row + 1) * count));
   const packedNodes = unpacked.nodes.map((recording) => ({ ...recording, values: recording.values.map(packRow) }));
   const recordings = { ...unpacked, nodes: packedNodes };
@@ -117,5 +142,9 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
     const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
     return { windows, messages: { quantities, subjects, meanings } };
   };
-  return { ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, noun: "message" }), quantities };
+  return {
+    ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, eventLimits, noun: "message" }),
+    quantities,
+    ...(question !== "" && !hasFaults && { farReadingsQuestion: question }),
+  };
 }

@@ -1,0 +1,25 @@
+/** Asks whether a log's far readings are faults or events, and applies the answer. */
+
+import type { LogText } from "../../../../models/data/table/sample.ts";
+import { FAR_READING_ANSWERS, type FarReadingAnswer } from "../../../../models/sensor/far-readings.ts";
+import { findFarRows, readCsvLog } from "../../recordings/models/api.ts";
+import { OpenQuestionsError } from "./open-questions.ts";
+import type { DetectedLog } from "./read-readings.ts";
+
+/** @throws OpenQuestionsError if the log has far readings, and there is no answer */
+export function settleFarReadings(log: DetectedLog, text: LogText, answer: FarReadingAnswer | undefined): DetectedLog {
+  const { fileName, columns, format } = log;
+  const far = findFarRows(log.recordings.nodes, fileName);
+  if (far === undefined)
+    return answer === undefined
+      ? log
+      : { ...log, notes: [...log.notes, "--far-readings has no effect: no reading lies far from the rest"] };
+  if (answer === undefined) {
+    const choices = Object.entries(FAR_READING_ANSWERS).map(([name, about]) => ({ name, about }));
+    throw new OpenQuestionsError([{ flag: "far-readings", text: far.question, choices }], fileName);
+  }
+  if (answer === "events") return { ...log, farReadings: answer };
+  const pieces = { [Symbol.iterator]: () => text.pieces()[Symbol.iterator]() };
+  const { rows, recordings } = readCsvLog(pieces, fileName, columns, format, answer);
+  return { ...log, rows, recordings, farReadings: answer };
+}

@@ -1,0 +1,108 @@
+/** Logs that can be read wrongly without anything looking amiss, and questions that nobody could mean. */
+import { createHash } from "node:crypto";
+import * as fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { inspectTextLog } from "../../../../src/addons/importers/log/text-log-summary.ts";
+import { remainingChoices, toAnswer } from "../../../../src/input/log/column-question.ts";
+import { assertProperty, reach } from "../../../support/properties.ts";
+import { logOf, minute, wave } from "../../../support/reading-logs.ts";
+import { choicesOf, messagesOf, questionsOf, understood } from "./support.ts";
+
+describe("commas between both columns and decimals", () => {
+  const hints = { value: "temp", node: "none" };
+  const split = wave(60, 25).map((value) => String(value).replace(".", ","));
+  const whole = wave(60, 25).map(Math.round);
+
+  it.each([
+    ["in two columns", split.map((cell) => `${cell},1003,5,,`)],
+    ["in some rows", split.map((cell) => `${cell},1003,,`)],
+    ["in every row", whole.map((cell) => `${cell},25,1003,,`)],
+  ])("are refused %s, although the last columns are empty", (_, rows) => {
+    const read = () => understood(logOf(rows, "time,temp,pressure,lat,lon"), hints);
+    expect(read).toThrow(expect.objectContaining({ path: "format.decimal" }));
+  });
+
+  it.each([
+    ["whole numbers", whole.map((cell) => `${cell},1003,7,`), {}],
+    ["decimal points", whole.map((cell) => `${cell},1003,4.5,`), {}],
+    ["an empty column, once the user has said so", whole.map((cell) => `${cell},1003,,`), { decimal: "point" }],
+  ])("are not seen in a trailing separator after %s", (_, rows, more) => {
+    expect(understood(logOf(rows, "time,temp,pressure,lat"), { ...hints, ...more }).first.value).toBe(25);
+  });
+});
+
+it("asks for the unit of bare times in a named column, and gives the span of messages", () => {
+  const text = Array.from({ length: 31 }, (_, i) => `${6e6 + i * 60e6}\tID:${i % 3}\tSent reading ${i}`).join("\n");
+  const roles = { value: "column 3", node: "column 2", event: "none" };
+  expect(choicesOf(text, { ...roles, timestamp: "column 1" })).toEqual({
+    timestamp: ["s", "ms", "us", "ns", "min", "h", "d"].map((unit) => `column 1 (${unit})`),
+  });
+  expect(inspectTextLog(messagesOf(text, { ...roles, timestamp: "column 1 (us)" })).spanS).toBe(1800);
+});
+
+it("takes no lone letter for a unit", () => {
+  const names = [..."abcfglmvw"].map((letter) => `freezer_${letter}`);
+  const log = logOf(
+    wave(30, -19).map((value) => names.map(() => value).join()),
+    `time,${names.join()}`,
+  );
+  expect(understood(log, { value: "all" })).toMatchObject({ unit: null, nodes: names });
+});
+
+describe("the questions", () => {
+  const co2 = (i) => 600 + Math.round(40 * Math.sin(i / 30)) + ((i * 7) % 3);
+  const rowsOf = (cells) => Array.from({ length: 600 }, (_, i) => cells(i));
+
+  it("are one for a table of device and humidity", () => {
+    const log = logOf(
+      rowsOf((i) => `${["attic", "cellar"][i % 2]},${40 + (i % 7)}`),
+      "time,device,humidity",
+    );
+    expect(choicesOf(log)).toEqual({ node: ["device", "none"] });
+  });
+
+  it.each([
+    ["wanders", "time,temp,co2", (i) => `${20 + (i % 9) / 10},${co2(i)}`, undefined],
+    ["has a unit", "time,temp,CO2 (ppm)", (i) => `${20 + (i % 9) / 10},${600 + ((i * 7) % 23)}`, undefined],
+    [
+      "wanders within each room",
+      "time,temp,co2,where",
+      (i) => `20.${i % 9},${co2(i >> 1) + 300 * (i % 2)},${"ab"[i % 2]}`,
+      ["where", "none"],
+    ],
+  ])("do not offer a number that %s as the nodes' names", (_, headings, cells, nodes) => {
+    expect(choicesOf(logOf(rowsOf(cells), headings), { value: "temp" }).node).toEqual(nodes);
+  });
+
+  it("offer numbered nodes under any heading, in turn or at random", async () => {
+    const ids = fc
+      .integer({ min: 2, max: 60 })
+      .chain((count) =>
+        fc.record({ count: fc.constant(count), isInTurn: fc.boolean(), seed: fc.integer({ min: 1, max: 2 ** 30 }) }),
+      );
+    const property = fc.property(ids, ({ count, isInTurn, seed }) => {
+      reach(isInTurn ? "in turn" : "at random");
+      const draw = (i) => createHash("sha256").update(`${seed} ${i}`).digest().readUInt32LE() % count;
+      const rows = rowsOf((i) => `20.${i % 9},${isInTurn ? i % count : draw(i)}`).slice(0, 300);
+      expect(choicesOf(logOf(rows, "time,temp,x"), { value: "temp" }).node).toEqual(["x", "none"]);
+    });
+    await assertProperty(["in turn", "at random"], property, { numRuns: 30 });
+  });
+
+  it("that remain in a form are those that the reader asks after the same answers", () => {
+    const rows = rowsOf(
+      (i) => `${minute(i)},${"ab"[i % 2]},${["open", "shut", "stuck"][i % 3]} door,${i % 5},20.${i % 9}`,
+    );
+    const log = ["time,unit,state,grade,temp", ...rows.slice(0, 60)].join("\n");
+    const [first, ...later] = questionsOf(log);
+    expect(later.map(({ flag }) => flag)).toEqual(["node", "metric", "event"]);
+    for (const choice of first.choices) {
+      const left = later.map((question) => [
+        question.flag,
+        remainingChoices(question, [choice]).map(({ name }) => name),
+      ]);
+      const asked = choicesOf(log, { value: toAnswer("value", choice, []) });
+      expect(Object.fromEntries(left.filter(([, names]) => names.length > 0)), choice.name).toEqual(asked);
+    }
+  });
+});

@@ -6,13 +6,23 @@ export interface PageScene {
   /** ID of the table row. */
   readonly arm: string;
   readonly seed: string;
-  /** Overrides of the page's scenario, in `--set` syntax. */
+  /** Overrides of the written scenario, in `--set` syntax. They replace those of the page's own run. */
   readonly set: readonly string[];
   /** Its swept values, as text, if it has any. */
   readonly cell?: string;
   /** Scenario names of the protocol that missed the alarm and of one that did better, if any. */
   readonly protocols: readonly string[];
 }
+
+/** A scene as a page holds it, with its overrides written into its scenario. */
+export interface EmbeddedScene extends Omit<PageScene, "set"> {
+  /** Default: the page's own. */
+  readonly scenario?: string;
+  /** Its input files, unless they are those of the page's own scenario. */
+  readonly inputs?: PageInputs;
+}
+
+export type PageInputs = Pick<PageScenario, "files" | "missing">;
 
 /** The embedded simulator's code and scenario. */
 export interface PageSimulator {
@@ -25,7 +35,7 @@ export interface PageSimulator {
   /** Input of its scripts; plain data. */
   readonly data: PageScenario;
   /** Runs that the page's tables link to. */
-  readonly scenes: readonly PageScene[];
+  readonly scenes: readonly EmbeddedScene[];
 }
 
 /** The most seeds that "What if?" compares: as many as a user waits for. Our choice. */
@@ -53,7 +63,7 @@ export function simulatorSection(simulator: PageSimulator | string | undefined):
   if (simulator === undefined) return html``;
   if (typeof simulator === "string") return html`<p class="without-simulator">${simulator}</p>`;
   return html`<section id="live" class="live" aria-label="Try it here" hidden>
-<p class="live-choices"><button type="button" data-live="watch">Watch the network</button> <button type="button" data-live="ask">Ask “what if?”</button>
+<p class="live-choices"><button type="button" data-live="watch">Watch the network</button> <button type="button" data-live="ask">Ask “what if?”</button> <button type="button" data-live="edit">Edit the scenario</button>
 <small>This page holds the simulator. It runs in this browser, and nothing leaves this machine. ${describeEmbeddedFiles(simulator.data)}</small></p>
 <p class="live-said" role="status"></p><div class="live-place"></div></section>`;
 }

@@ -7,7 +7,7 @@ import { bestSettingOverrides } from "./best-settings.ts";
 /**
  * Finds the first seed on which a protocol missed alarms, paired with another protocol that missed fewer, if any.
  * @param all best first
- * @param overridesOf gives the page's scenario the settings of some rows
+ * @param overridesOf gives the written scenario the settings of some rows
  * @returns `undefined` if it missed none
  */
 export function findMissedAlarmScene(

@@ -13,6 +13,7 @@ import { tryRead } from "../../platform/node/try-read.ts";
 import { VECTORS_FILE } from "../../run/store/result-folder.ts";
 import { parseModelReference } from "../../run/store/stored-vectors.ts";
 import { VERSION } from "../../run/version.ts";
+import { usesCustomCode } from "../../scenario/custom-modules.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
@@ -43,18 +44,30 @@ export async function studyPageScenario(
 ): Promise<ReportScenario | undefined> {
   const file = logsOf ?? join(folder, SCENARIO_FILE);
   const chosen = sites[0]?.best ?? [];
-  const set = [...(study.set ?? []), ...(animation?.set ?? chosenRunOverrides(chosen))];
   const text = tryRead(() => readFileSync(join(folder, SCENARIO_FILE), "utf8"));
   if (text === undefined) return undefined;
+  const set = [...(study.set ?? []), ...(animation?.set ?? chosenRunOverrides(chosen))];
+  const inSweep = (cellSet: readonly string[]) => [...cellSet, ...sharedWarmup(study, text, file, cellSet)];
   const arms = animation?.arms ?? chosen.map(({ arm }) => arm);
   const best = sites.flatMap((site) => site.best);
   const isOneOfSeveral = study.arms.some((arm) => Object.keys(parametersOf(arm)).length > 0);
   const cell = (animation ? [animation.factors, animation.settings] : set).filter(Boolean).join(", ");
   const vectors = tryRead(() => readFileSync(join(folder, VECTORS_FILE), "utf8"));
   const stored = copies ?? (vectors === undefined ? undefined : await loadCopies(folder));
-  const written = { text, request: { file, set, seed: study.seeds[0] } };
+  const written: PageSettings = {
+    text,
+    request: { file, set: inSweep(set), seed: study.seeds[0] },
+    overridesOf(shown) {
+      const others = sites.find((site) => site.best.includes(shown[0]))!.best;
+      const isShown = ({ arm }: ArmSummary) => shown.some((row) => row.arm.protocol === arm.protocol);
+      return inSweep([
+        ...(study.set ?? []),
+        ...chosenRunOverrides([...shown, ...others.filter((row) => !isShown(row))]),
+      ]);
+    },
+  };
   // What another version left out may have another meaning today, or be asked for.
-  const { overridesOf, ...scenario }: PageSettings =
+  const { overridesOf, ...scenario } =
     study.version === VERSION || arms.length === 0 ? written : await asStored(folder, study, written, arms, best);
   return {
     ...scenario,
@@ -73,9 +86,20 @@ export async function studyPageScenario(
   };
 }
 
+/** The override for a cell that would derive another warm-up on its own than the one that all cells of its sweep took. */
+function sharedWarmup({ derived = [] }: Study, text: string, file: string, set: readonly string[]): readonly string[] {
+  const isWarmup = ({ path }: { readonly path: string }): boolean => path === "warmup";
+  const values = derived.find(isWarmup)?.values ?? [];
+  const loader = new ScenarioLoader(text, { file, set });
+  // Loading would run the user's code.
+  if (values.length !== 1 || usesCustomCode(loader.raw())) return [];
+  const loaded = loader.load();
+  return loaded.ok && loaded.scenario.derived.find(isWarmup)?.value !== values[0] ? [`warmup=${values[0]}`] : [];
+}
+
 interface PageSettings extends Pick<ReportScenario, "text" | "request"> {
-  /** Turns that scenario into the one of some rows. Default: their swept values do. */
-  readonly overridesOf?: (rows: readonly ArmSummary[]) => readonly string[];
+  /** Turns that text into the scenario of some rows. */
+  readonly overridesOf: (rows: readonly ArmSummary[]) => readonly string[];
 }
 
 /** The settings that change no run, and that the store therefore lacks. */

@@ -1,5 +1,10 @@
 /** The simulator that report pages embed. */
-import type { PageScenario, PageSimulator } from "../../../../reports/page/embedded-simulator.ts";
+import type {
+  EmbeddedScene,
+  PageScenario,
+  PageScene,
+  PageSimulator,
+} from "../../../../reports/page/embedded-simulator.ts";
 import { VECTORS_FILE } from "../../../run/store/result-folder.ts";
 import type { FileReference } from "../../../scenario/file-references.ts";
 import type { ReportScenario } from "../../addon.ts";
@@ -36,13 +41,40 @@ function packRuns({ missing }: PageScenario, runs: ReportScenario["runs"]): Page
   return text && text.length <= PART_BYTES_MAX ? { [RUNS_PART]: packForPage(text) } : {};
 }
 
+/**
+ * Gives a scene its own scenario, since a variant changes the written one and not the page's. A page embeds no further input files for it.
+ * @param ownPaths the input files of the page's scenario
+ * @returns nothing if a page cannot simulate it
+ */
+function embedScene(
+  { set, ...scene }: PageScene,
+  { text, request, textOf, vectors }: ReportScenario,
+  own: PageScenario,
+  ownPaths: readonly string[],
+): readonly EmbeddedScene[] {
+  if (hasUserCode(text, set)) return [];
+  const paths: string[] = [];
+  const embedded = pageScenario(text, { ...request, set }, (file) => {
+    paths.push(file.absolute);
+    return ownPaths.includes(file.absolute) ? textOf(file) : undefined;
+  });
+  if (embedded === undefined) return [];
+  const { scenario, files, missing } = withVectors(embedded, vectors);
+  const hasOwnInputs = JSON.stringify(paths) !== JSON.stringify(ownPaths);
+  return [
+    { ...scene, ...(scenario !== own.scenario && { scenario }), ...(hasOwnInputs && { inputs: { files, missing } }) },
+  ];
+}
+
 /** The simulator with its scenario, or the reason why there is none; `undefined` if this version cannot read the scenario. */
 export async function simulator(source: ReportScenario): Promise<PageSimulator | string | undefined> {
   const { text, request, textOf, protocols = [], scenes } = source;
   if (hasUserCode(text, request.set)) return USER_CODE_NOTICE;
   let hasSet = false;
+  const paths: string[] = [];
   const scenario = pageScenario(text, request, (file) => {
     const content = textOf(file);
+    paths.push(file.absolute);
     hasSet ||= content === undefined && isInSet(file);
     return content;
   });
@@ -61,7 +93,7 @@ export async function simulator(source: ReportScenario): Promise<PageSimulator |
     hashes: [results.hash],
     packed: { ...results.packed, ...packRuns(data, source.runs) },
     data,
-    scenes,
+    scenes: scenes.flatMap((scene) => embedScene(scene, source, scenario, paths)),
   };
 }
 

@@ -86,9 +86,9 @@ it.each(
   };
   for (const [protocol, arms] of Map.groupBy(study.arms, ({ protocol }) => protocol))
     await expectStored(asked, protocol, arms);
-  for (const { arm, seed, set, protocols } of scenes)
+  for (const { arm, seed, scenario = asked.scenario, protocols } of scenes)
     await expectStored(
-      { ...asked, seed, set },
+      { ...asked, seed, scenario },
       protocols[0],
       study.arms.filter(({ id }) => id === arm),
     );

@@ -6,6 +6,8 @@ export interface TraceChunk {
   readonly untilUs: number;
   /** See {@link FRAME_COLUMNS}. */
   readonly frames: Float64Array;
+  /** See {@link COPY_COLUMNS}. */
+  readonly copies?: Float64Array;
   /** See {@link OUTCOME_COLUMNS}. */
   readonly outcomes: Float64Array;
   /** See {@link EVENT_COLUMNS}. */
@@ -41,6 +43,8 @@ export const ENERGY_COLUMNS = ["sleep", "cpu", "transmit", "receive", "idleListe
  * if none (ACK, beacon) or unknown.
  */
 export const FRAME_COLUMNS = ["startUs", "airtimeUs", "from", "to", "bytes", "origin"] as const;
+/** Columns of `copies`, one row per frame that was repeated to reach sleeping receivers, in the order of their starts. */
+export const COPY_COLUMNS = ["startUs", "copies"] as const;
 /** Columns of `outcomes`, one row per frame and receiver. `what` is an index into {@link OUTCOME_KINDS}. */
 export const OUTCOME_COLUMNS = ["atUs", "receiver", "from", "what"] as const;
 /**

@@ -62,7 +62,7 @@ function formatTotals({ writes }: SiteLayout, protocols: readonly DisplayedProto
     return `${formatClock(atUs)}: tokens written ${since}: ${written.join(", ")}.`;
   }
   const sent = protocols.map(({ label, recording }) => `${label} ${count(countsAt(recording, atUs).sent)}`);
-  return `${formatClock(atUs)}: no alarm. Frames sent ${since}: ${sent.join(", ")}.`;
+  return `${formatClock(atUs)}: no alarm. Frames on air ${since}: ${sent.join(", ")}.`;
 }
 
 /**

@@ -43,7 +43,7 @@ const PENDING = "being simulated …";
 const ROWS: readonly (readonly [name: string, format: (status: NodeStatus, node: SiteNode) => string])[] = [
   ["Last reading", ({ measured }) => formatTimedValue(measured)],
   ["Last reading at the sink", ({ estimate }) => formatTimedValue(estimate)],
-  ["Frames sent or forwarded", formatMessages],
+  ["Own frames, without ACKs and repeats", formatMessages],
   ["Battery", formatBattery],
   ["Energy by state", (status) => (status.isSimulated ? formatEnergyBreakdown(status) : PENDING)],
 ];

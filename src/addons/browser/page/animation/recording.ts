@@ -2,6 +2,7 @@
 
 import {
   type AlarmExplanation,
+  COPY_COLUMNS,
   EVENT_COLUMNS,
   EVENT_KINDS,
   FRAME_COLUMNS,
@@ -107,6 +108,8 @@ export class Recording {
     became: new Uint8Array(),
     /** Row of the sender's previous transmission. */
     previous: new Int32Array(),
+    /** All frames on air before it. */
+    sentBefore: new Float64Array(),
   });
   readonly losses = new ColumnTable({
     atUs: new Float64Array(),
@@ -132,10 +135,10 @@ export class Recording {
   readonly #keepFromUs: number;
   readonly #maxRows: number;
   #endUs = Infinity;
-  /** Transmissions in total, in the warm-up, and before the recorded window. */
+  /** Frames on air in total, in the warm-up, and up to the end of the recorded window. */
   #sent = 0;
   #sentInWarmup = 0;
-  #sentBefore = 0;
+  #sentByWindowEnd = 0;
   readonly #lastFrame: Int32Array;
   /** Per node: end and destination of its last frame, and end of its last ACK. */
   readonly #lastEndUs: Float64Array;
@@ -188,7 +191,7 @@ export class Recording {
   add(chunk: TraceChunk): void {
     const isRecorded = !this.isFull && chunk.untilUs > this.#keepFromUs;
     this.#addFrames(chunk, isRecorded);
-    if (chunk.untilUs <= this.#keepFromUs) this.#sentBefore = this.#sent;
+    if (!this.isFull) this.#sentByWindowEnd = this.#sent;
     this.#addEvents(chunk, isRecorded);
     for (const story of chunk.stories ?? []) this.#explanations.set(`${story.node} ${story.beginUs}`, story);
     this.snapshots.add(chunk, this.#sent);
@@ -203,11 +206,13 @@ export class Recording {
     return this.#explanations.get(`${node} ${beginUs}`);
   }
 
-  /** Cumulative number of transmissions at an instant. */
+  /** The frames on air up to an instant, with acknowledgements and repeated copies, like the metric `framesOnAir`. */
   sentAt(atUs: number): number {
     const { fromUs, untilUs } = this.window;
-    if (atUs >= fromUs && atUs <= untilUs) return this.#sentBefore + this.frames.before(atUs);
-    return Math.round(this.snapshots.interpolate(atUs, ({ sent }) => sent) ?? 0);
+    if (atUs === this.warmupUs) return this.#sentInWarmup;
+    if (atUs < fromUs || atUs > untilUs) return Math.round(this.snapshots.interpolate(atUs, ({ sent }) => sent) ?? 0);
+    const next = this.frames.before(atUs);
+    return next < this.frames.length ? this.frames.columns.sentBefore[next] : this.#sentByWindowEnd;
   }
 
   /** Cumulative number of tokens at an instant. */
@@ -229,17 +234,27 @@ export class Recording {
     return Math.min(messageUs, this.alarms.list.find(({ beginUs }) => beginUs > atUs)?.beginUs ?? Infinity);
   }
 
-  #addFrames({ frames, outcomes }: TraceChunk, isRecorded: boolean): void {
+  #addFrames({ frames, outcomes, copies = new Float64Array() }: TraceChunk, isRecorded: boolean): void {
     let next = 0;
+    let nextCopy = 0;
+    const countCopiesBefore = (atUs: number): void => {
+      for (; copies[nextCopy] < atUs; nextCopy += COPY_COLUMNS.length)
+        this.#countSent(copies[nextCopy], copies[nextCopy + 1]);
+    };
     for (let i = 0; i < frames.length; i += FRAME_COLUMNS.length) {
       for (; isRecorded && next < outcomes.length && outcomes[next] <= frames[i]; next += OUTCOME_COLUMNS.length)
         this.#addOutcome(outcomes, next);
-      if (this.#isAcknowledgement(frames, i)) continue;
-      this.#sent++;
-      if (frames[i] < this.warmupUs) this.#sentInWarmup++;
-      if (isRecorded) this.#addFrame(frames, i);
+      countCopiesBefore(frames[i]);
+      if (!this.#isAcknowledgement(frames, i) && isRecorded) this.#addFrame(frames, i);
+      this.#countSent(frames[i], 1);
     }
+    countCopiesBefore(Infinity);
     for (; isRecorded && next < outcomes.length; next += OUTCOME_COLUMNS.length) this.#addOutcome(outcomes, next);
+  }
+
+  #countSent(startUs: number, frames: number): void {
+    this.#sent += frames;
+    if (startUs < this.warmupUs) this.#sentInWarmup += frames;
   }
 
   #isAcknowledgement(frames: Float64Array, at: number): boolean {
@@ -269,6 +284,7 @@ export class Recording {
     if (this.hasReading(row)) this.has.readings = true;
     else this.has.others = true;
     columns.became[row] = OUTCOME_UNKNOWN;
+    columns.sentBefore[row] = this.#sent;
     columns.previous[row] = this.#lastFrame[from];
     this.#lastFrame[from] = row;
   }

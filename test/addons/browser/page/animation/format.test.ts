@@ -54,7 +54,7 @@ describe("the text of the animation", () => {
     ];
     // An alarm stays in the caption for 5 s after its end.
     const captionAtSecond = (second: number) => captionAt(site, shown, second * 1e6, 5e6);
-    expect(captionAtSecond(30)).toBe("00:30: no alarm. Frames sent since the start: MQTT 0, Resonance 0.");
+    expect(captionAtSecond(30)).toBe("00:30: no alarm. Frames on air since the start: MQTT 0, Resonance 0.");
     expect(captionAtSecond(61)).toBe(
       "01:00: node-3 is in alarm. MQTT: detected after 0.2 s. Resonance: not detected yet.",
     );

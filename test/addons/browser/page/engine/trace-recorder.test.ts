@@ -112,22 +112,29 @@ describe("with a warm-up", () => {
     const recording = record(site.warmupUs);
     expect(countsAt(recording, site.warmupUs - 1).energyJ).toBeGreaterThan(0);
     expect(countsAt(recording, site.warmupUs)).toMatchObject({ sent: 0, alarms: 0, energyJ: 0 });
-    const { energyJ, alarms } = countsAt(recording, site.durationUs);
+    const { sent, energyJ, alarms } = countsAt(recording, site.durationUs);
+    expect(sent).toBe(metrics.framesOnAir);
     expect(energyJ! / metrics.energyJ).toBeCloseTo(1, 6);
     expect([alarms, recording.measuredAlarms.length]).toEqual([metrics.events, metrics.events]);
     // Counted from the start, they do not.
     expect(countsAt(record(0), site.durationUs).energyJ! / metrics.energyJ).toBeGreaterThan(1.2);
   });
 
-  it.each([100e6, 181.5e6, 400.7e6, 600e6])("the inspected nodes add up to the counters at %i µs", (atUs) => {
-    const recording = record(site.warmupUs);
-    const statuses = site.nodes.map((_, node) => nodeStatusAt(recording, site, node, atUs));
-    const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
-    const onBatteries = statuses.filter((_, node) => !site.nodes[node].isOnMains);
-    const { sent, energyJ } = countsAt(recording, atUs);
-    expect(sum(statuses.map((one) => one.sent))).toBe(sent);
-    expect(sum(onBatteries.flatMap((one) => one.energyJ)) / energyJ!).toBeCloseTo(1, 3);
-  });
+  it.each([100e6, 181.5e6, 400.7e6, 600e6])(
+    "the inspected nodes add up to the drawn frames and the energy at %i µs",
+    (atUs) => {
+      const recording = record(site.warmupUs);
+      const statuses = site.nodes.map((_, node) => nodeStatusAt(recording, site, node, atUs));
+      const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+      const onBatteries = statuses.filter((_, node) => !site.nodes[node].isOnMains);
+      const { energyJ } = countsAt(recording, atUs);
+      const { frames } = recording;
+      expect(sum(statuses.map((one) => one.sent))).toBe(
+        frames.before(atUs) - frames.before(recording.countedFromUs(atUs)),
+      );
+      expect(sum(onBatteries.flatMap((one) => one.energyJ)) / energyJ!).toBeCloseTo(1, 3);
+    },
+  );
 });
 
 describe("the trace for the animation", () => {

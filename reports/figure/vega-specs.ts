@@ -245,6 +245,8 @@ export function framedSpec(frame: Frame): TopLevelSpec {
       : {
           facet: { field: "panel", type: "nominal", sort: { field: "rank", op: "min" }, header },
           columns,
+          // Panels with their own y axes would otherwise be shifted by the widths of their labels.
+          align: "all",
           spacing: columns === 1 ? PANEL_GAP / 2 : PANEL_GAP,
           spec: body,
           resolve: {
@@ -423,11 +425,11 @@ const EXTENTS = [
 const LABEL_SIZE = { width: 0.3, height: 0.09 };
 const ALONG_ROW = { groupby: ["row"], sort: [{ field: "x" }, { field: "arm" }] };
 
-/** Puts labels in rows, and merges those that would overlap there: "0.05–0.2", of the first line among them. The marks do not move. */
+/** Puts labels in the rows above their marks, and merges those that would overlap there: "0.05–0.2", of the first line among them. The marks do not move. */
 const MERGED_LABELS = [
   { filter: "datum.y !== ''" },
   { calculate: `${LABEL_SIZE.height} * (datum.top - datum.bottom)`, as: "pitch" },
-  { calculate: "datum.bottom + datum.pitch * (round((datum.mean - datum.bottom) / datum.pitch) || 0)", as: "row" },
+  { calculate: "datum.bottom + datum.pitch * (ceil((datum.mean - datum.bottom) / datum.pitch) || 0)", as: "row" },
   { window: [{ op: "lag", field: "x", as: "xBefore" }], ...ALONG_ROW },
   {
     calculate: `datum.xBefore === null || datum.x - datum.xBefore > ${LABEL_SIZE.width} * datum.right ? 1 : 0`,
@@ -462,7 +464,7 @@ export function tradeOffSpec(
   const y = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: false, nice: false, padding: 12 } });
   const position = { x: x("x"), y: y("mean"), color };
   const bar = { type: "rule", strokeWidth: 0.7 };
-  const text = { type: "text", align: "left", dx: 4, dy: -4, fontSize: SMALL_FONT_SIZE };
+  const text = { type: "text", align: "left", dx: 4, dy: -5, fontSize: SMALL_FONT_SIZE };
   const label = { x: x("x"), y: y("row"), text: { field: "label" } };
   const layer = [
     minimumSpanLayer({ y: y("mean") }),
@@ -473,8 +475,6 @@ export function tradeOffSpec(
       mark: "line",
       encoding: { ...position, strokeDash, order: { field: "arm" } },
     },
-    { mark: POINT, encoding: { ...position, shape } },
-    ...(footnote.arms.length > 0 ? [hollowLayer({ x: position.x, y: position.y, shape })] : []),
     {
       transform: MERGED_LABELS,
       // A halo keeps a label readable over error bars.
@@ -483,6 +483,9 @@ export function tradeOffSpec(
         { mark: text, encoding: { ...label, color } },
       ],
     },
+    // The points come last, so that no halo hides one.
+    { mark: POINT, encoding: { ...position, shape } },
+    ...(footnote.arms.length > 0 ? [hollowLayer({ x: position.x, y: position.y, shape })] : []),
   ];
   const entries = lines.map((line) => ({ line, hasShape: true, hasDash: joined.includes(line) }));
   // The specification holds the footnotes, because a page replaces the marks.

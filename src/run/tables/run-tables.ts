@@ -8,6 +8,7 @@ import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { BuiltScenario } from "../build/build.ts";
 import { type NodeLifetimes, steadyCurrentA } from "../energy/battery-lifetime.ts";
+import type { FirstBattery } from "../energy/first-depleted-node.ts";
 import { lifetimeInput, nodeEnergyByState } from "../energy/node-energy.ts";
 import { buildEstimateTrace } from "../evaluation/estimate-trace.ts";
 import { SHOWN_SLOT } from "../evaluation/evaluate.ts";
@@ -46,6 +47,7 @@ interface RunObservations {
   readonly alignment: AlignmentRecord;
   readonly lifetimes: NodeLifetimes;
   readonly totals: RunTotals;
+  readonly firstBattery: FirstBattery | undefined;
 }
 
 /** The tables in which a protocol's rows do not depend on the other protocols. */
@@ -68,6 +70,7 @@ const INDEPENDENT_TABLES = [
 export interface TabulatedProtocol {
   readonly tables: readonly Table<(typeof INDEPENDENT_TABLES)[number]>[];
   readonly missedEvents: Float64Array;
+  readonly namedNodes: ProtocolEvaluation["namedNodes"];
   readonly updates: RecordedUpdates;
   /** Only of the first protocol, which provides the links. */
   readonly links: Table<"links"> | undefined;
@@ -111,8 +114,9 @@ export class Tabulation {
   add(protocol: string, world: World, observations: RunObservations): void {
     const { record, collector, evaluation, estimates, coherence, alignment } = observations;
     this.links ??= buildLinksTable(world);
-    const { missedEvents, trace } = evaluation;
-    this.evaluations.push({ protocol, evaluation: { missedEvents, trace }, estimates });
+    const { missedEvents, trace, slowestAlarm } = evaluation;
+    const namedNodes = [observations.firstBattery, slowestAlarm].flatMap((found) => found?.node ?? []);
+    this.evaluations.push({ protocol, evaluation: { missedEvents, trace }, namedNodes, estimates });
     this.addNodes(protocol, world, observations);
     this.addCoherence(protocol, coherence);
     for (const sample of alignment.history(world.spec.durationUs)) this.alignment.push({ protocol, ...sample });
@@ -127,14 +131,14 @@ export class Tabulation {
 
   /** Exports the only protocol added, for {@link append} in another thread. */
   export(): TabulatedProtocol {
-    const [{ protocol, evaluation, estimates }] = this.evaluations;
+    const [{ protocol, evaluation, namedNodes, estimates }] = this.evaluations;
     const tables = INDEPENDENT_TABLES.map((name) => this[name].table());
     const links = protocol === this.built.protocols[0].name ? this.links : undefined;
-    return { tables, missedEvents: evaluation.missedEvents, updates: estimates.exportUpdates(), links };
+    return { tables, missedEvents: evaluation.missedEvents, namedNodes, updates: estimates.exportUpdates(), links };
   }
 
   /** Like {@link add}, for a protocol that ran in another thread. */
-  append(protocol: string, { tables, missedEvents, updates, links }: TabulatedProtocol): void {
+  append(protocol: string, { tables, missedEvents, namedNodes, updates, links }: TabulatedProtocol): void {
     this.links ??= links;
     for (const [i, name] of INDEPENDENT_TABLES.entries()) this[name].append(tables[i] as never);
     const { world, audience } = this.built;
@@ -144,7 +148,7 @@ export class Tabulation {
     estimates.importUpdates(updates);
     const input = { ...audience, nodes, durationUs, warmupUs };
     const trace: Evaluation["trace"] = (...selection) => buildEstimateTrace(estimates, input, SHOWN_SLOT, ...selection);
-    this.evaluations.push({ protocol, evaluation: { missedEvents, trace }, estimates });
+    this.evaluations.push({ protocol, evaluation: { missedEvents, trace }, namedNodes, estimates });
   }
 
   /** Returns the tables for the protocols added so far. */

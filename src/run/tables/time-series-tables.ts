@@ -111,6 +111,8 @@ const EVENTS_MAX = 4000;
 export interface ProtocolEvaluation {
   readonly protocol: string;
   readonly evaluation: Pick<Evaluation, "missedEvents" | "trace">;
+  /** Those that an answer may name: the first to die, and the one with the slowest alarm. */
+  readonly namedNodes?: readonly string[] | undefined;
 }
 
 /** Builds the tables, with the same nodes for every protocol. */
@@ -124,6 +126,9 @@ export function buildTimeSeriesTables(
   const chosen = selectPlottedNodes(
     nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [node])),
     evaluations.map(({ evaluation }) => evaluation.missedEvents),
+    evaluations.flatMap(({ namedNodes = [] }) =>
+      namedNodes.map((named) => nodes.findIndex(({ name }) => name === named)),
+    ),
   );
   const rows = Math.floor(ROWS_TOTAL_MAX / Math.max(1, chosen.length));
   for (const plotted of chosen) {
@@ -144,15 +149,21 @@ export function buildTimeSeriesTables(
 }
 
 /**
- * Selects up to twelve sensing nodes: those with most missed events over all protocols, then evenly spaced ones. Returns them ascending.
+ * Selects up to twelve sensing nodes: those with most missed events over all protocols, then the named ones, then evenly spaced ones.
+ * Returns them ascending.
  * @param missed missed events per protocol and node; NaN if undefined
  */
-export function selectPlottedNodes(sensing: readonly number[], missed: readonly Float64Array[]): readonly number[] {
+export function selectPlottedNodes(
+  sensing: readonly number[],
+  missed: readonly Float64Array[],
+  named: readonly number[] = [],
+): readonly number[] {
   const missedOf = (node: number) =>
     missed.reduce((sum, counts) => (Number.isNaN(counts[node]) ? sum : sum + counts[node]), 0);
   const withMisses = sensing.map((node) => ({ node, missed: missedOf(node) })).filter(({ missed }) => missed > 0);
   withMisses.sort((a, b) => b.missed - a.missed || a.node - b.node);
   const chosen = new Set(withMisses.slice(0, MOST_MISSED_MAX).map(({ node }) => node));
+  for (const node of named) if (chosen.size < NODES_MAX && sensing.includes(node)) chosen.add(node);
   const others = sensing.filter((node) => !chosen.has(node));
   const room = Math.min(others.length, NODES_MAX - chosen.size);
   for (let i = 0; i < room; i++) chosen.add(others[Math.floor((i * others.length) / room)]);

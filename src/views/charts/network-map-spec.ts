@@ -79,17 +79,35 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
     },
   ];
   const hopCounts = {
-    data: { values: shadings.map(({ protocol, index, hops }) => ({ protocol, index, hops })) },
-    transform: [ofProtocol, { flatten: ["index", "hops"] }, { filter: "datum.hops > 0" }, ...lookUpNode],
+    transform: [{ filter: "datum.hops > 0" }],
     mark: {
       type: "text",
       fontSize: { expr: `min(10, ${diameterPx} - 2)` },
       opacity: { expr: `${diameterPx} < ${NUMBERED_NODE.legiblePx} ? 0 : 1` },
       fontWeight: "bold",
       color: "#16181d",
-      tooltip: null,
     },
-    encoding: { x, y, text: { field: "hops", type: "quantitative" } },
+    encoding: { text: { field: "hops", type: "quantitative" } },
+  };
+  const symbols = {
+    mark: {
+      type: "point",
+      filled: true,
+      size: { expr: size },
+      opacity: 1,
+      strokeWidth: outlinePx,
+      stroke: INK,
+      invalid: "show",
+    },
+    encoding: {
+      shape: {
+        field: "role",
+        type: "nominal",
+        scale: { domain: ["node", "gateway"], range: ["circle", "square"] },
+        legend: null,
+      },
+      ...(data.shade === undefined ? {} : { fill: fillEncoding(data, shadings) }),
+    },
   };
   const firstToDie = {
     data: { values: data.firstToDie },
@@ -126,29 +144,10 @@ export function mapSpec(title: string, data: MapData, shadings: readonly NodeVal
           ...lookUpNode,
           { calculate: "datum.isGateway ? 'gateway' : 'node'", as: "role" },
         ],
-        mark: {
-          type: "point",
-          filled: true,
-          size: { expr: size },
-          opacity: 1,
-          strokeWidth: outlinePx,
-          stroke: INK,
-          invalid: "show",
-        },
-        encoding: {
-          x,
-          y,
-          shape: {
-            field: "role",
-            type: "nominal",
-            scale: { domain: ["node", "gateway"], range: ["circle", "square"] },
-            legend: null,
-          },
-          ...(data.shade === undefined ? {} : { fill: fillEncoding(data, shadings) }),
-          tooltip: tooltipFields(data),
-        },
+        // A node's number covers its centre, so it has the node's tooltip too.
+        encoding: { x, y, tooltip: tooltipFields(data) },
+        layer: data.hasHopCounts ? [symbols, hopCounts] : [symbols],
       },
-      ...(data.hasHopCounts ? [hopCounts] : []),
       ...(data.firstToDie.length === 0 ? [] : [firstToDie]),
     ],
   });

@@ -33,6 +33,11 @@ describe("the plotted nodes", () => {
     );
   });
 
+  it("include the sensing nodes that an answer names", () => {
+    const chosen = selectPlottedNodes(range(100), [], [13, 100, 77, 13]);
+    expect([chosen.length, chosen.filter((node) => [13, 77, 100].includes(node))]).toEqual([12, [13, 77]]);
+  });
+
   it("are none in a network without sensors", () => {
     expect(selectPlottedNodes([], [])).toEqual([]);
   });

@@ -13,7 +13,7 @@ protocols: { deadband: { delta: 1 Hz } }
 `;
 
 it.skipIf(chromiumPath === undefined)(
-  "the map of a line shows the title of its y axis, and the routes between its nodes, at every width",
+  "the map of a line shows the title of its y axis, the routes between its nodes, and a tooltip at a node's centre, at every width",
   async () => {
     const { folder, write, remove } = temporaryFolder();
     onTestFinished(remove);
@@ -37,6 +37,12 @@ it.skipIf(chromiumPath === undefined)(
       const [first, second] = nodes.sort((a, b) => a.x - b.x);
       expect(nodes).toHaveLength(25);
       expect(first.width).toBeLessThan(0.7 * (second.x - first.x));
+      const number = map.locator(".mark-text.role-mark text").first();
+      await number.scrollIntoViewIfNeeded();
+      // Scrolling hides a tooltip.
+      await expect
+        .poll(() => number.hover().then(() => page.locator(".tip:visible").allTextContents()))
+        .toEqual([expect.stringContaining("node-")]);
     }
   },
 );

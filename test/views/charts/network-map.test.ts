@@ -120,7 +120,7 @@ it("a second map has each protocol's PDR by node, if the nodes differ in it", ()
   settledDeliveryRatio.fill(0.99);
   expect(deliveryMapChart(madeResult(hall), tables)).toBeUndefined();
   settledDeliveryRatio[protocol.indexOf("resonance") + 3] = 0.4;
-  const { data } = deliveryMapChart(madeResult(hall), tables).spec.layer.find(({ encoding }) => encoding.fill);
+  const { data } = deliveryMapChart(madeResult(hall), tables).spec.layer.find(({ layer }) => layer?.[0].encoding.fill);
   expect(data.values.map((one) => [one.protocol, one.shade[3]])).toEqual([
     ["mqtt", 0.99],
     ["resonance", 0.4],

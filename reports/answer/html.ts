@@ -109,10 +109,10 @@ function cellHtml(cell: Cell, column: Column | undefined, table: Table, isBold: 
     return html`<td${title}>${keepUnitsTogether(cellText(cell, "none"))}</td>`;
   const { value, low, high } = formatMeasured(cell, isPrecise(table, column));
   const { before, ratio } = cell;
-  const was =
-    before === undefined
-      ? ""
-      : html`<span class="before">${cellText(before, "none", isPrecise(table, column))} → </span>`;
+  const former = before === undefined ? value : cellText(before, "none", isPrecise(table, column));
+  // A change that the rounding hides is left to the ratio.
+  const isSame = former === value || former === cellText(cell, "none", isPrecise(table, column));
+  const was = isSame ? "" : html`<span class="before">${former} → </span>`;
   return html`<td${title}>${was}${value}${low === undefined || low === high ? "" : html`<small>[${low}, ${high!}]</small>`}${ratio ? changeHtml(ratio) : ""}</td>`;
 }
 

@@ -244,9 +244,6 @@ ${ROWS_AS_BLOCKS}
 .command button{justify-self:start}
 .command pre{white-space:pre-wrap;overflow-wrap:anywhere}
 }
-@container panel (max-width:40rem){
-${ROWS_AS_BLOCKS}
-}
 .as-blocks{
 ${ROWS_AS_BLOCKS}
 }

@@ -29,13 +29,15 @@ html{scroll-padding-top:0}
 .log-place:has(:focus-visible){outline:2px solid var(--c0);outline-offset:2px}
 .log-shown pre{white-space:pre-wrap}
 .log-shown h2{margin-top:1.5rem}
-.log-gist:empty{display:none}
+.log-gist:empty,.log-subject:empty{display:none}
+.log-subject{font-weight:600}
+.log-subject+div>*>.verdict{margin-top:1rem}
 .log-place strong{font-size:1.25rem}
 #log-file{position:absolute;clip-path:inset(50%);width:1px;height:1px}
 .log-place>*{min-width:0;max-width:100%}
 .log-examples{max-width:none;display:flex;flex-wrap:wrap;gap:.6rem;align-items:center;margin:1rem 0}
 .log-saves{max-width:none;display:flex;flex-wrap:wrap;gap:.4rem}
-.log-saves button{max-width:100%}
+.log-saves button{max-width:100%;min-height:2.4rem;padding-inline:.7rem;color:var(--ink)}
 .log-examples button,.log-go{font-size:1rem;color:var(--ink);border-color:var(--soft-ink);padding:.45rem 1rem;max-width:none}
 button.log-go{background:var(--c0);border-color:var(--c0);color:var(--background);font-weight:600;padding:.6rem 1.4rem}
 .log-go:disabled{opacity:.6;cursor:default}

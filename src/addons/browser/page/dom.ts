@@ -26,10 +26,10 @@ export function button(text: string, onClick: () => void, attributes: Attributes
   return element;
 }
 
-/** Creates a button that saves a text as a file. */
-export function saveButton(name: string, text: () => string, label = `Save ${name}`): HTMLButtonElement {
+/** Creates a button that saves a file. */
+export function saveButton(name: string, content: () => BlobPart, label = `Save ${name}`): HTMLButtonElement {
   return button(label, () => {
-    const href = URL.createObjectURL(new Blob([text()]));
+    const href = URL.createObjectURL(new Blob([content()]));
     make("a", { href, download: name }).click();
     setTimeout(() => URL.revokeObjectURL(href), SAVE_GRACE_MS);
   });

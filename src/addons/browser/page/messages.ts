@@ -210,8 +210,8 @@ export interface AdjustableSettings {
   readonly title: string;
   /** Most influential first. A setting's overrides precede those of settings that depend on it. */
   readonly settings: readonly AdjustableSetting[];
-  /** The sweep of the scenario, saved under its name. Append each changed setting's arguments, and the number of seeds. */
-  readonly command: string;
+  /** The scenario's sections that a page does not run, such as `sweep`. */
+  readonly omitted: readonly string[];
   /** Overrides that keep the scenario's warm-up and routing where other faults or gateways would change them, or have them asked for. */
   readonly inherited: readonly string[];
   /** Number of sensing nodes; `null` if files determine it. */
@@ -242,8 +242,6 @@ export interface SettingStep {
   readonly label: string;
   /** Appended to {@link RunSpec.set}; empty for the scenario's own value. */
   readonly set: readonly string[];
-  /** The same, shell-quoted: " --set radio.leaves.pollInterval=5s". */
-  readonly typed: string;
 }
 
 /** A run that illustrates a table entry. */
@@ -258,6 +256,8 @@ export interface Scene {
 export interface AdviceView {
   /** Set on the last response only; `false` if the search ended early. */
   readonly isFinal?: boolean;
+  /** A sentence that names the log, its column and the alarm. */
+  readonly subject?: string;
   readonly headline: string;
   /** One column per protocol, best first. */
   readonly table: Table;
@@ -270,8 +270,16 @@ export interface AdviceView {
   readonly asked: RunSpec;
 }
 
+/** What repeats a comparison in a terminal. */
+export interface RepeatRecipe {
+  /** The scenario's text, with all changes written into it. */
+  readonly scenario: string;
+  /** Prints the finished table, once that text is saved under the scenario's name. */
+  readonly command: string;
+}
+
 /** What `resonance sweep` prints first, with the changes against a baseline. */
-export interface ComparisonSummary {
+export interface ComparisonSummary extends RepeatRecipe {
   /** The site, the seeds and the limits. */
   readonly site: string;
   readonly table: Table;

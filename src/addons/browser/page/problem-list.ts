@@ -1,8 +1,8 @@
 /** Shows the errors and the open questions of a scenario. */
 import { addStyleSheet, button, make } from "./dom.ts";
 
-/** The start of a message: "site.yaml:3:1 ". */
-const POSITION = /^(.+?):(\d+):\d+ /;
+/** The start of a message: "site.yaml:3:1 " before a setting, and else "site.yaml:3:1: ". */
+const POSITION = /^(.+?):(\d+):\d+:? /;
 
 /**
  * Lists the messages of the engine. The further lines of a message are answers to paste, and keep their layout.

@@ -20,12 +20,15 @@ export function fetchResponse<Kind extends EngineResponse["kind"]>(
   });
 }
 
-/** The errors and the open questions of a scenario. */
-export function findProblems(engine: Engine, asked: RunSpec): Promise<readonly string[]> {
+/** The title of a valid scenario, or else its errors and open questions. */
+export function checkScenario(
+  engine: Engine,
+  asked: RunSpec,
+): Promise<{ readonly title?: string; readonly problems: readonly string[] }> {
   return new Promise((resolve) => {
     engine.ask({ kind: "open", asked }, (response) => {
-      if (response.kind === "refused") resolve(response.problems);
-      if (response.kind === "done") resolve([]);
+      if (response.kind === "site") resolve({ title: response.title, problems: [] });
+      if (response.kind === "refused") resolve({ problems: response.problems });
     });
   });
 }

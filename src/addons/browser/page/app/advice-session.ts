@@ -1,13 +1,14 @@
 /** A running advice request in a page: status, interim results and final answer. It can be stopped early and resumed. */
-import type { Row, Table } from "../../../../../reports/answer/answer.ts";
+import { type Answer, createAnswer, type Row, section, type Table } from "../../../../../reports/answer/answer.ts";
 import { cellText } from "../../../../../reports/answer/cell-text.ts";
-import { button, make } from "../dom.ts";
+import { button, make, setText } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { RequestHandle } from "../engine/worker-pool.ts";
 import type { AdviceRequest, AdviceView, EngineResponse, RunSpec, Scene } from "../messages.ts";
+import { createResultButtons } from "../result-files.ts";
 import { optionsToFieldNames } from "./log-form.ts";
 
-function renderAdvice(advice: AdviceView, onScene: AdviceFollowUp["watch"]): HTMLElement {
+function renderAdvice(advice: AdviceView, logName: string, onScene: AdviceFollowUp["watch"]): HTMLElement {
   const { headline, table, scenes, sentences, silence } = advice;
   const watch = (row: Row, column: number) => {
     const scene = row.id === "missed" ? scenes[column] : undefined;
@@ -29,7 +30,18 @@ function renderAdvice(advice: AdviceView, onScene: AdviceFollowUp["watch"]): HTM
     renderTable(table, "best first", watch),
     renderGlossary(),
     make("ul", { class: "log-reasons" }, ...reasons),
+    make("p", { class: "log-saves" }, ...createResultButtons(logName, "advice", () => toAnswer(advice, logName))),
   );
+}
+
+function toAnswer({ subject = "", headline, table, sentences }: AdviceView, logName: string): Answer {
+  return createAnswer({
+    title: `Which protocol suits ${logName}?`,
+    facts: [subject],
+    tables: [table],
+    headline: [headline],
+    sections: section("reasons", "Reasons and assumptions", sentences),
+  });
 }
 
 /** Prefers a missed alarm that another protocol detected. */
@@ -127,7 +139,7 @@ function renderConclusion(headline: string, below: HTMLElement): HTMLElement {
 
 /** Callbacks for the animation and what-if panel that follow advice. */
 export interface AdviceFollowUp {
-  /** Called when new advice starts. */
+  /** Called when the advice is removed. */
   readonly restart: () => void;
   /** Receives the advice's scenario. */
   readonly onAdvice: (spec: RunSpec) => void;
@@ -155,6 +167,7 @@ export class AdviceSession {
   readonly #button = make("button", { type: "button" });
   readonly #statusLine = make("p", { class: "log-course", hidden: "" }, this.#button, " ", this.#status);
   readonly #findings = make("ul", { "aria-label": "Found so far" });
+  readonly #subject = make("p", { class: "log-subject" });
   readonly #advice = make("div");
   #interim: InterimView | undefined;
   #request: AdviceRequest | undefined;
@@ -163,7 +176,7 @@ export class AdviceSession {
   constructor(engine: PageEngine, options: AdviceSessionOptions) {
     this.#engine = engine;
     this.#options = options;
-    this.element = make("div", {}, this.#statusLine, this.#findings, this.#advice);
+    this.element = make("div", {}, this.#statusLine, this.#findings, this.#subject, this.#advice);
     this.#button.addEventListener("click", () => {
       if (this.#handle === undefined) this.ask(this.#request!);
       else this.#conclude();
@@ -171,15 +184,11 @@ export class AdviceSession {
   }
 
   ask(request: AdviceRequest): void {
-    const { follow, showErrors, onBusy } = this.#options;
+    const { showErrors, onBusy } = this.#options;
     this.stop();
-    follow.restart();
     showErrors([]);
     onBusy(true);
     this.#request = request;
-    this.#interim = undefined;
-    this.#findings.replaceChildren();
-    this.#advice.replaceChildren();
     this.#setStatus("running", "Starting the simulator …", STOP_LABEL);
     const handle = this.#engine.advise(request, (answer) => {
       if (this.#handle === handle) this.#handleResponse(answer);
@@ -187,8 +196,18 @@ export class AdviceSession {
     this.#handle = handle;
   }
 
-  /** Cancels the request; an answer already shown stays. */
+  /** Cancels the request, and removes its advice with all that follows from it. */
   stop(): void {
+    this.#finish();
+    if (this.#request === undefined) return;
+    this.#request = undefined;
+    this.#interim = undefined;
+    this.#statusLine.hidden = true;
+    for (const part of [this.#findings, this.#subject, this.#advice]) part.replaceChildren();
+    this.#options.follow.restart();
+  }
+
+  #finish(): void {
     this.#handle?.stop();
     this.#handle = undefined;
     if (this.#statusLine.dataset.state === "running") this.#statusLine.hidden = true;
@@ -206,11 +225,12 @@ export class AdviceSession {
     if (answer.kind === "doing" && !this.#button.disabled) this.#status.textContent = optionsToFieldNames(answer.words);
     if (answer.kind === "found") this.#findings.append(make("li", {}, optionsToFieldNames(answer.words)));
     if (answer.kind === "advised") this.#show(answer);
-    if (answer.kind === "refused" || answer.kind === "done") this.stop();
+    if (answer.kind === "refused" || answer.kind === "done") this.#finish();
   }
 
   #show(result: AdviceResponse): void {
     const isFirst = this.#advice.childElementCount === 0;
+    setText(this.#subject, result.subject ?? "");
     if (result.isFinal === undefined) this.#showInterim(result);
     else this.#showFinal(result, result.isFinal);
     this.#options.follow.onAdvice(result.asked);
@@ -227,7 +247,9 @@ export class AdviceSession {
 
   #showFinal(result: AdviceResponse, isFinal: boolean): void {
     const sentences = result.sentences.map(optionsToFieldNames);
-    this.#advice.replaceChildren(renderAdvice({ ...result, sentences }, this.#options.follow.watch));
+    this.#advice.replaceChildren(
+      renderAdvice({ ...result, sentences }, this.#request!.log.name, this.#options.follow.watch),
+    );
     const who = this.#button.disabled ? "You" : "The time limit";
     if (isFinal) this.#setStatus("final", "Done: this answer is final.");
     else

@@ -16,5 +16,6 @@ const live: StandalonePageApi = {
     stage.previewLink(place);
   },
   openFiles: uploads.openFiles,
+  edit: uploads.edit,
 };
 Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

@@ -1,5 +1,6 @@
 /** Interface between a page's small starter script and the unpacked simulator. */
-import type { PageScene } from "../../../../../reports/page/embedded-simulator.ts";
+import type { EmbeddedScene } from "../../../../../reports/page/embedded-simulator.ts";
+import type { DraftSource } from "../drafts.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { PaneId } from "./split-view.ts";
 import type { UploadedFile } from "./uploads.ts";
@@ -13,10 +14,10 @@ export interface PageApi {
 }
 
 export interface ReportPageApi extends PageApi {
-  /** Opens the animation or the what-if panel. */
+  /** Opens the animation, the what-if panel or the editor. */
   readonly show: (part: PaneId, place: HTMLElement) => Promise<void>;
   /** Opens the animation at a missed alarm. */
-  readonly watch: (scene: PageScene, place: HTMLElement) => Promise<void>;
+  readonly watch: (scene: EmbeddedScene, place: HTMLElement) => Promise<void>;
 }
 
 export interface StandalonePageApi extends PageApi {
@@ -27,6 +28,8 @@ export interface StandalonePageApi extends PageApi {
    * @returns a status message, or ""
    */
   readonly openFiles: (files: readonly UploadedFile[], place: HTMLElement, stagePlace: HTMLElement) => Promise<string>;
+  /** Opens the editor on a scenario, or on the text that was typed over it, and simulates nothing yet. */
+  readonly edit: (source: DraftSource, place: HTMLElement, stagePlace: HTMLElement) => Promise<void>;
 }
 
 export type PageGlobals = typeof globalThis & {

@@ -1,9 +1,11 @@
 /** Holds the one scenario that a page shows: its own, an uploaded one, or one from a link. */
 
+import type { Editing } from "../ask/edit-panel.ts";
 import { type LinkPreview, previewSharedScenario } from "../ask/link-preview.ts";
 import { isShareLink } from "../ask/share-link.ts";
+import type { DraftSource } from "../drafts.ts";
 import type { PageEngine } from "../engine/client.ts";
-import type { RunSpec } from "../messages.ts";
+import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
 import { SplitView } from "./split-view.ts";
 
 export class ScenarioStage {
@@ -14,15 +16,31 @@ export class ScenarioStage {
   /** Generation counter, to abandon asynchronous work that has been superseded. */
   #generation = 0;
 
-  constructor(engine: PageEngine) {
+  readonly #draftSource: DraftSource | undefined;
+
+  /** @param draftSource for a page whose scenarios all share one edited text */
+  constructor(engine: PageEngine, draftSource?: DraftSource) {
     this.engine = engine;
+    this.#draftSource = draftSource;
   }
 
-  /** Replaces the current scenario. */
-  begin(container: HTMLElement, spec: RunSpec): SplitView {
+  /**
+   * Replaces the current scenario.
+   * @param editing by default, an edited text keeps the scenario's input files
+   */
+  begin(container: HTMLElement, spec: RunSpec, editing: Partial<Editing> = {}): SplitView {
     this.#preview?.end();
     this.end();
-    this.view = new SplitView(container, this.engine, spec, clearShareLink);
+    this.view = new SplitView(container, this.engine, spec, {
+      source: this.#draftSource ?? { name: spec.name ?? DEFAULT_SCENARIO_NAME, scenario: spec.scenario },
+      complete: async (scenario, { set: _set, moved: _moved, seed: _seed, ...shown }) => ({
+        ...shown,
+        scenario,
+        unlike: "This simulation starts from the edited scenario.",
+      }),
+      onAccepted: clearShareLink,
+      ...editing,
+    });
     return this.view;
   }
 

@@ -1,19 +1,34 @@
-/** Shows the animation and the what-if panel of one scenario side by side. */
+/** Shows the animation and the what-if panel of one scenario side by side, and its editor above them. */
 
 import { type AnimationHandle, mountAnimation } from "../animation/mount-animation.ts";
+import { type Editing, EditPanel } from "../ask/edit-panel.ts";
 import { mountWhatIfPanel, type WhatIfPanel } from "../ask/what-if-panel.ts";
 import { addStyleSheet, button, make } from "../dom.ts";
 import type { Engine, RunSpec, Scene } from "../messages.ts";
 
 /** The `data-live` values of the page's buttons. */
-export type PaneId = "watch" | "ask";
+export type PaneId = "watch" | "ask" | "edit";
 
-const TITLES: { readonly [part in PaneId]: string } = { watch: "The network at work", ask: "What if?" };
+const TITLES: { readonly [part in PaneId]: string } = {
+  watch: "The network at work",
+  ask: "What if?",
+  edit: "The scenario",
+};
 
-/** Buttons between the panes when they are stacked. */
-const CROSS_LINKS: { readonly [part in PaneId]: readonly [words: string, to: PaneId] } = {
-  watch: ["What if?", "ask"],
-  ask: ["See the animation", "watch"],
+/** Buttons in a pane's head that lead to another pane. */
+const CROSS_LINKS: { readonly [part in PaneId]: readonly (readonly [words: string, to: PaneId])[] } = {
+  watch: [["What if?", "ask"]],
+  ask: [
+    ["Animation", "watch"],
+    ["Edit", "edit"],
+  ],
+  edit: [],
+};
+
+const OPEN_LABELS: { readonly [part in PaneId]: string } = {
+  watch: "Watch the network",
+  ask: "Ask “what if?”",
+  edit: "Edit the scenario",
 };
 
 interface Pane {
@@ -25,7 +40,7 @@ interface Pane {
 export class SplitView {
   readonly #engine: Engine;
   readonly #container: HTMLElement;
-  readonly #onEdited: () => void;
+  readonly #editor: EditPanel;
   readonly #grid = make("div", { class: "live-parts" });
   readonly #panes: { readonly [part in PaneId]: Pane };
   /** The default scenario; a missed-alarm scene may temporarily replace it. */
@@ -44,48 +59,49 @@ export class SplitView {
   /** Gets the focus back on closing. */
   #opener: Element | null = null;
 
-  /**
-   * @param place is emptied
-   * @param onEdited called when an edited text replaces the scenario
-   */
-  constructor(place: HTMLElement, engine: Engine, spec: RunSpec, onEdited: () => void) {
+  /** @param place is emptied */
+  constructor(place: HTMLElement, engine: Engine, spec: RunSpec, editing: Editing) {
     addStyleSheet(STYLE);
     this.#engine = engine;
     this.#container = place;
-    this.#onEdited = onEdited;
+    this.#editor = new EditPanel(engine, spec, editing, (edited) => this.#restart(edited));
     this.defaultSpec = spec;
     this.#baseSpec = spec;
     this.#currentSpec = spec;
-    this.#panes = { watch: this.#createPane("watch"), ask: this.#createPane("ask") };
+    this.#panes = { watch: this.#createPane("watch"), ask: this.#createPane("ask"), edit: this.#createPane("edit") };
+    this.#panes.edit.place.append(this.#editor.element);
     this.#grid.append(this.#panes.watch.section, this.#panes.ask.section);
-    place.replaceChildren(this.#grid);
+    place.replaceChildren(this.#panes.edit.section, this.#grid);
     this.#resizeObserver.observe(this.#panes.watch.section);
   }
 
   #createPane(pane: PaneId): Pane {
     const title = make("h3", { tabindex: "-1" }, TITLES[pane]);
     const close = button("Close", () => this.#close(pane), { "aria-label": `Close “${TITLES[pane]}”` });
-    const [label, other] = CROSS_LINKS[pane];
-    const crossLink = button(label, () => this.#scrollTo(other), { class: "live-lead" });
+    const crossLinks = CROSS_LINKS[pane].map(([label, other]) =>
+      button(label, () => this.show(other), { class: `live-lead live-to-${other}` }),
+    );
     const place = make("div");
-    const head = make("div", { class: "live-head" }, title, crossLink, close);
-    return { title, place, section: make("section", { "aria-label": TITLES[pane], hidden: "" }, head, place) };
+    const head = make("div", { class: "live-head" }, title, ...crossLinks, close);
+    return {
+      title,
+      place,
+      section: make("section", { class: `live-${pane}`, "aria-label": TITLES[pane], hidden: "" }, head, place),
+    };
   }
 
   /** Adds buttons that open the panes, for pages without their own. */
   addOpenButtons(): void {
+    if (this.#container.querySelector(".live-choices") !== null) return;
     // A pane is still empty when scrolled to, so reserve room for it.
     this.#container.style.minHeight = "100vh";
-    const buttons = [
-      button("Watch the network", () => this.show("watch")),
-      button("Ask “what if?”", () => this.show("ask")),
-    ];
+    const buttons = Object.entries(OPEN_LABELS).map(([pane, label]) => button(label, () => this.show(pane as PaneId)));
     this.#container.prepend(make("p", { class: "live-choices" }, ...buttons));
   }
 
   /** Opens a pane and scrolls to it. */
   show(pane: PaneId): void {
-    this.#opener = document.activeElement;
+    if (!this.#grid.contains(document.activeElement)) this.#opener = document.activeElement;
     this.open(pane);
     this.#scrollTo(pane);
   }
@@ -97,7 +113,15 @@ export class SplitView {
       this.#currentSpec = this.defaultSpec;
     }
     if (pane === "watch") this.#openAnimation();
-    this.#openWhatIf();
+    if (pane === "edit") this.#panes.edit.section.hidden = false;
+    else this.#openWhatIf();
+    this.#updateEditor();
+  }
+
+  /** Opens the editor on a scenario that cannot be simulated. */
+  showProblems(problems: readonly string[]): void {
+    this.show("edit");
+    this.#editor.showProblems(problems);
   }
 
   /** Shows a missed alarm, with a what-if panel for that run's settings. */
@@ -110,9 +134,10 @@ export class SplitView {
     this.#currentSpec = settings;
     this.#showScene(scene);
     this.#openWhatIf();
+    this.#updateEditor();
   }
 
-  /** Unmounts both panes. */
+  /** Unmounts all panes. */
   end(): void {
     this.#resizeObserver.disconnect();
     this.#animation?.();
@@ -143,22 +168,20 @@ export class SplitView {
     this.#whatIf ??= mountWhatIfPanel(this.#panes.ask.place, this.#engine, this.#baseSpec, {
       onSpec: (spec) => this.#setSpec(spec),
       onScene: (scene) => this.#showScene(scene),
-      onEdited: (spec) => this.#restart(spec),
     });
     this.#arrange();
     return this.#whatIf;
   }
 
-  /** Starts both panes again from another scenario. */
+  /** Starts the animation and the what-if panel again from another scenario. */
   #restart(spec: RunSpec): void {
-    const isAnimated = this.#animation !== undefined;
+    const isAnimated = this.#animation !== undefined || this.#whatIf === undefined;
     this.#animation?.();
     this.#animation = undefined;
     this.#closeWhatIf();
-    this.defaultSpec = { ...spec, unlike: "This simulation starts from the edited scenario." };
+    this.defaultSpec = spec;
     this.open(isAnimated ? "watch" : "ask");
     this.#scrollTo("ask");
-    this.#onEdited();
   }
 
   #closeWhatIf(): void {
@@ -167,7 +190,8 @@ export class SplitView {
   }
 
   #close(pane: PaneId): void {
-    if (pane === "watch") {
+    if (pane === "edit") this.#panes.edit.section.hidden = true;
+    else if (pane === "watch") {
       this.#animation?.();
       this.#animation = undefined;
     } else {
@@ -194,6 +218,11 @@ export class SplitView {
   #setSpec(spec: RunSpec): void {
     this.#currentSpec = spec;
     this.#animation?.show(spec);
+    this.#updateEditor();
+  }
+
+  #updateEditor(): void {
+    if (!this.#panes.edit.section.hidden) void this.#editor.show(this.#currentSpec);
   }
 }
 
@@ -204,11 +233,12 @@ const STYLE = `
 .live-head h3{font-size:1.15rem;margin:0 auto 0 0;outline:0}
 .live-head button{flex:none}
 .live-head .live-lead{color:var(--c0);border-color:var(--c0)}
-.live-parts:not(.live-both) .live-lead{display:none}
+.live-parts:not(.live-both) .live-to-watch,.live-parts:not(.live-both) .live-to-ask{display:none}
+.live-edit{margin-top:1.5rem}
 @media screen and (max-width:71.99rem){.live-both .live-head{position:sticky;top:0;z-index:3;padding:.4rem 0;background:var(--ground)}}
 @media screen and (min-width:72rem){
 .live-both{--wide:min(100vw - 3rem,100rem);width:var(--wide);margin-left:calc((100% - var(--wide))/2);grid-template-columns:minmax(0,1fr) minmax(22rem,28%);align-items:start}
 .live-both>:first-child{position:sticky}
-.live-both .live-lead{display:none}
+.live-both .live-to-watch,.live-both .live-to-ask{display:none}
 }
 `;

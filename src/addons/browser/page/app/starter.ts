@@ -1,6 +1,7 @@
 /** Small bootstrap script of every page that embeds the simulator. The rest is unpacked on first use, so that the page loads quickly. */
-import type { PageScene } from "../../../../../reports/page/embedded-simulator.ts";
+import type { EmbeddedScene } from "../../../../../reports/page/embedded-simulator.ts";
 import { button } from "../dom.ts";
+import { latestDraftSource } from "../drafts.ts";
 import { documentReady, readEmbeddedPart } from "../embedded-parts.ts";
 import type { PageGlobals } from "./page-api.ts";
 import type { PaneId } from "./split-view.ts";
@@ -68,7 +69,7 @@ function setUpUploads(section: HTMLElement, status: HTMLElement, withApi: WithAp
 
 /** Adds "Watch" buttons to the missed alarms in the page's tables. */
 function addWatchButtons(withApi: WithApi): void {
-  const scenes = JSON.parse(document.getElementById("live-scenes")?.textContent ?? "[]") as readonly PageScene[];
+  const scenes = JSON.parse(document.getElementById("live-scenes")?.textContent ?? "[]") as readonly EmbeddedScene[];
   for (const scene of scenes) {
     const row = `[data-arm="${CSS.escape(scene.arm)}"]`;
     for (const cell of document.querySelectorAll(`${row} [data-column="missed"]`)) {
@@ -105,4 +106,13 @@ function setUp(section: HTMLElement): void {
   };
   addEventListener("hashchange", handleHash);
   handleHash();
+  if (!location.hash.startsWith("#ask=")) resumeEditing(section, withApi);
+}
+
+/** After a reload, opens the editor again on the text that was typed last. */
+function resumeEditing(section: HTMLElement, withApi: WithApi): void {
+  const source = latestDraftSource();
+  if (source === undefined) return;
+  const fileView = section.querySelector<HTMLElement>(".log-shown");
+  void withApi((live, place) => (fileView === null ? live.show("edit", place) : live.edit(source, fileView, place)));
 }

@@ -1,10 +1,12 @@
 /** Opens files given to the standalone page: a log, a mesh, or a scenario with its input files. */
 
 import { encodingWarnings } from "../../../../../models/data/table/invalid-bytes.ts";
-import { ScenarioEditor, type SubmitScenario } from "../ask/scenario-editor.ts";
-import { make, saveButton } from "../dom.ts";
+import { make } from "../dom.ts";
+import type { DraftSource } from "../drafts.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
-import { fetchResponse, findProblems } from "../requests.ts";
+import { readPageFile } from "../page-files.ts";
+import { checkScenario, fetchResponse } from "../requests.ts";
+import { createFileButtons } from "../result-files.ts";
 import type { AdviceFollowUp } from "./advice-session.ts";
 import { findExample } from "./example.ts";
 import { mountLogView } from "./log-view.ts";
@@ -12,6 +14,7 @@ import { MeshView, requestMeshAnalysis } from "./mesh-view.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
 import { readUpload } from "./read-upload.ts";
 import { clearShareLink, type ScenarioStage } from "./scenario-stage.ts";
+import type { SplitView } from "./split-view.ts";
 import { decodeUpload, type UploadedFile } from "./uploads.ts";
 
 const SCENARIO_EXTENSION = /\.ya?ml$/i;
@@ -43,14 +46,34 @@ export class UploadHandler {
   ): Promise<string> => {
     const scenario = files.find(({ name }) => SCENARIO_EXTENSION.test(name));
     if (scenario === undefined && (await this.#prompt?.offer(files))) return "";
-    clearShareLink();
-    this.close();
-    this.#place = place;
-    const isCurrent = this.#stage.clear();
+    const isCurrent = this.#takePlace(place);
     if (scenario === undefined) return await this.#openData(files, place, stagePlace, isCurrent);
     await this.#openScenario(scenario, files, place, stagePlace, isCurrent);
     return "";
   };
+
+  readonly edit = async (source: DraftSource, place: HTMLElement, stagePlace: HTMLElement): Promise<void> => {
+    const isCurrent = this.#takePlace(place);
+    const { name, scenario, pageFiles = [] } = source;
+    const offered = await Promise.all(
+      pageFiles.map(async (file) => ({ name: file, content: new Blob([(await readPageFile(file))!]) })),
+    );
+    if (!isCurrent()) return;
+    const head = renderHead(place, name);
+    const complete = (text: string) => this.#withFiles(name, text, offered, head.waiting, isCurrent);
+    this.#begin(stagePlace, { name, scenario }, source, head.title, complete).show("edit");
+  };
+
+  /**
+   * Clears the page for another file.
+   * @returns a check that nothing newer has cleared it since
+   */
+  #takePlace(place: HTMLElement): () => boolean {
+    clearShareLink();
+    this.close();
+    this.#place = place;
+    return this.#stage.clear();
+  }
 
   async #openData(
     files: readonly UploadedFile[],
@@ -80,7 +103,11 @@ export class UploadHandler {
       return "";
     }
     this.#closeView = mountLogView(place, engine, log, example, this.#createFollowUp(stagePlace));
-    if (example !== undefined) place.querySelector("h2")!.after(renderSaveButtons([log]));
+    // The user has not got an example's log.
+    if (example !== undefined)
+      place
+        .querySelector("h2")!
+        .after(make("p", { class: "log-saves" }, ...createFileButtons({ [log.name]: log.text })));
     return files.length === 1 ? "" : `One log at a time: using ${log.name}.`;
   }
 
@@ -118,32 +145,36 @@ export class UploadHandler {
   ): Promise<void> {
     const text = await decodeUpload({ content });
     const example = await findExample({ name, text });
-    const texts =
-      example && (await Promise.all(files.map(async (file) => ({ ...file, text: await decodeUpload(file) }))));
     if (!isCurrent()) return;
-    const warnings = encodingWarnings(text, name).map((warning) => make("p", {}, warning.text));
-    const waiting = make("div");
-    const editing = make("div");
-    const title = make("h2", {}, example?.title ?? name);
-    place.replaceChildren(title, texts ? renderSaveButtons(texts) : "", ...warnings, waiting, editing);
+    const warnings = encodingWarnings(text, name).map((warning) => warning.text);
+    const { title, waiting } = renderHead(place, name, warnings);
     const offered = files.filter((file) => file.name !== name);
-    const submit: SubmitScenario = async (scenario) => {
-      const spec = { name, ...(await this.#withFiles(scenario, offered, waiting, isCurrent)) };
-      const problems = await findProblems(this.#stage.engine, spec);
-      if (!isCurrent()) return [];
-      if (problems.length > 0) {
-        editor.text = spec.scenario;
-        editing.replaceChildren(editor.element);
-        return problems;
-      }
-      editing.replaceChildren();
-      const splitView = this.#stage.begin(stagePlace, spec);
-      splitView.addOpenButtons();
-      splitView.show("watch");
-      return [];
+    const pageFiles = example === undefined ? [] : offered.map((file) => file.name);
+    const complete = (scenario: string) => this.#withFiles(name, scenario, offered, waiting, isCurrent);
+    const spec = await complete(text);
+    const checked = await checkScenario(this.#stage.engine, spec);
+    if (!isCurrent()) return;
+    const view = this.#begin(stagePlace, spec, { name, scenario: spec.scenario, pageFiles }, title, complete);
+    if (checked.title === undefined) return view.showProblems(checked.problems);
+    title.textContent = checked.title || name;
+    view.addOpenButtons();
+    view.show("watch");
+  }
+
+  /** Shows a scenario whose edited text may name other input files, and sets the heading. */
+  #begin(
+    place: HTMLElement,
+    spec: RunSpec,
+    source: DraftSource,
+    heading: HTMLElement,
+    complete: (text: string) => Promise<RunSpec>,
+  ): SplitView {
+    const onAccepted = (title: string): void => {
+      heading.textContent = title || source.name;
+      view.addOpenButtons();
     };
-    const editor = new ScenarioEditor(name, submit);
-    editor.showProblems(await submit(text));
+    const view = this.#stage.begin(place, spec, { source, complete, onAccepted });
+    return view;
   }
 
   /**
@@ -151,6 +182,7 @@ export class UploadHandler {
    * @param offered the files given so far, to which those that are asked for are added
    */
   async #withFiles(
+    name: string,
     text: string,
     offered: UploadedFile[],
     place: HTMLElement,
@@ -159,21 +191,26 @@ export class UploadHandler {
     const { engine } = this.#stage;
     const listed = await fetchResponse(engine, { kind: "files", scenario: text }, "files").catch(() => {});
     const { scenario, names } = listed ?? { scenario: text, names: [] };
-    if (names.length === 0 || !isCurrent()) return { scenario };
+    if (names.length === 0 || !isCurrent()) return { name, scenario };
     const prompt = new MissingFilesPrompt(names, async (file, part) => {
       if (!offered.includes(file)) offered.push(file);
       return (await readUpload(engine, place, file, part)).text;
     });
     this.#prompt = prompt;
     await prompt.offer([...offered]);
-    const files = await prompt.ask(place);
+    const pendingFiles = prompt.ask(place);
+    place.scrollIntoView({ block: "nearest" });
+    const files = await pendingFiles;
     this.#prompt = undefined;
     place.replaceChildren();
-    return { scenario, files };
+    return { name, scenario, files };
   }
 }
 
-/** Offers the files of an example, which the user has not got. */
-function renderSaveButtons(files: readonly UploadedText[]): HTMLElement {
-  return make("p", { class: "log-saves" }, ...files.map(({ name, text }) => saveButton(name, () => text)));
+/** Shows a scenario's heading, with room to ask for its input files. */
+function renderHead(place: HTMLElement, name: string, warnings: readonly string[] = []) {
+  const title = make("h2", {}, name);
+  const waiting = make("div");
+  place.replaceChildren(title, ...warnings.map((warning) => make("p", {}, warning)), waiting);
+  return { title, waiting };
 }

@@ -1,56 +1,112 @@
-/** The part of the what-if panel in which the scenario is edited as text. */
-import { button, make } from "../dom.ts";
-import { DEFAULT_SCENARIO_NAME, type Engine, type RunSpec } from "../messages.ts";
-import { fetchResponse, findProblems } from "../requests.ts";
+/** The pane in which a page's scenario is edited as text. Typed text is kept until the user discards it. */
+import { addStyleSheet, button, make } from "../dom.ts";
+import { type DraftSource, readDraft, writeDraft } from "../drafts.ts";
+import type { Engine, RunSpec } from "../messages.ts";
+import { renderProblems } from "../problem-list.ts";
+import { checkScenario, fetchResponse } from "../requests.ts";
 import { ScenarioEditor } from "./scenario-editor.ts";
 
-export interface EditPanel {
-  readonly element: HTMLElement;
-  /** Follows a change of the controls. */
-  readonly show: (spec: RunSpec) => void;
+/** How the edited texts of one scenario are kept and simulated. */
+export interface Editing {
+  readonly source: DraftSource;
+  /**
+   * Joins a text to its input files.
+   * @param shown the scenario that it is to replace
+   */
+  readonly complete: (text: string, shown: RunSpec) => Promise<RunSpec>;
+  /** Receives the title of a valid text, before it is simulated. */
+  readonly onAccepted: (title: string) => void;
 }
 
-/** @param onEdited receives a valid scenario that replaces the present one */
-export function createEditPanel(engine: Engine, spec: RunSpec, onEdited: (spec: RunSpec) => void): EditPanel {
-  const editor = new ScenarioEditor(spec.name ?? DEFAULT_SCENARIO_NAME, async (scenario) => {
-    const { name, files, seeds, protocols } = spec;
-    const edited = {
-      scenario,
-      ...(name && { name }),
-      ...(files && { files }),
-      ...(seeds && { seeds }),
-      ...(protocols && { protocols }),
-    };
-    const problems = await findProblems(engine, edited);
-    if (problems.length === 0) onEdited(edited);
-    return problems;
-  });
-  const load = async (): Promise<void> => {
-    const asked = spec;
-    const { scenario } = (await fetchResponse(engine, { kind: "text", asked }, "text"))!;
-    if (asked !== spec) return;
-    editor.text = scenario;
-    outdated.hidden = true;
-  };
-  // Edits are never dropped unasked.
-  const outdated = make(
-    "p",
-    { class: "ask-soft", hidden: "" },
-    "The controls have changed since you edited this text. ",
-    button("Discard the edits", load),
-  );
-  const summary = make("summary", {}, "Edit the scenario");
-  const element = make("details", { class: "ask-along ask-edit" }, summary, outdated, editor.element);
-  const refresh = (): void => {
-    if (element.open && !editor.isEdited) void load();
-  };
-  element.addEventListener("toggle", refresh);
-  return {
-    element,
-    show: (next) => {
-      spec = next;
-      outdated.hidden = !editor.isEdited;
-      refresh();
-    },
-  };
+export class EditPanel {
+  readonly element: HTMLElement;
+  readonly #engine: Engine;
+  readonly #editing: Editing;
+  readonly #onEdited: (spec: RunSpec) => void;
+  readonly #editor = new ScenarioEditor((text) => this.#keep(text));
+  readonly #problems = make("div", { role: "alert" });
+  readonly #simulate = button("Simulate this text", () => this.#submit(), { class: "edit-go" });
+  readonly #discard = button("Discard the edits", () => this.#discardDraft());
+  readonly #note = make("small", {}, "The page’s figures and saved files do not have these edits yet.");
+  /** The scenario that the page shows, with the changes of the controls. */
+  #shown: RunSpec;
+  #shownText: string | undefined;
+
+  /** @param onEdited receives a valid scenario that replaces the shown one */
+  constructor(engine: Engine, shown: RunSpec, editing: Editing, onEdited: (spec: RunSpec) => void) {
+    addStyleSheet(STYLE);
+    this.#engine = engine;
+    this.#shown = shown;
+    this.#editing = editing;
+    this.#onEdited = onEdited;
+    const actions = make("p", { class: "edit-actions" }, this.#simulate, this.#discard, this.#note);
+    this.element = make("div", {}, this.#problems, this.#editor.element, actions);
+  }
+
+  /** Follows the page's scenario, unless the user has typed a text that it lacks. */
+  async show(spec: RunSpec): Promise<void> {
+    this.#shown = spec;
+    this.#shownText = undefined;
+    this.#showEdits();
+    const text = spec.set?.length
+      ? (await fetchResponse(this.#engine, { kind: "text", asked: spec }, "text"))!.scenario
+      : spec.scenario;
+    if (spec !== this.#shown) return;
+    this.#shownText = text;
+    if (this.#showEdits() === undefined) this.#setText(text);
+  }
+
+  showProblems(problems: readonly string[]): void {
+    this.#problems.replaceChildren(renderProblems(problems, (line) => this.#editor.selectLine(line)));
+    if (problems.length > 0) this.#problems.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Simulates the editor's text, or else shows its errors. */
+  async #submit(): Promise<void> {
+    const { source, complete, onAccepted } = this.#editing;
+    const { text } = this.#editor;
+    this.#simulate.disabled = true;
+    const spec = await complete(text, this.#shown);
+    const { title, problems } = await checkScenario(this.#engine, spec);
+    this.#simulate.disabled = false;
+    if (!this.element.isConnected) return;
+    this.showProblems(problems);
+    if (title === undefined) return;
+    // Its paths may have become the bare names of its input files.
+    if (readDraft(source) === text) writeDraft(source, spec.scenario);
+    onAccepted(title);
+    this.#onEdited(spec);
+  }
+
+  #keep(text: string): void {
+    writeDraft(this.#editing.source, text);
+    this.#showEdits();
+  }
+
+  #discardDraft(): void {
+    writeDraft(this.#editing.source, undefined);
+    void this.show(this.#shown);
+  }
+
+  /** Shows and returns the typed text, if the page's scenario lacks it. */
+  #showEdits(): string | undefined {
+    const draft = readDraft(this.#editing.source);
+    const edits = draft === this.#shown.scenario || draft === this.#shownText ? undefined : draft;
+    this.#discard.hidden = this.#note.hidden = edits === undefined;
+    if (edits !== undefined) this.#setText(edits);
+    return edits;
+  }
+
+  #setText(text: string): void {
+    if (text.replaceAll("\r\n", "\n") === this.#editor.text) return;
+    this.#editor.text = text;
+    this.showProblems([]);
+  }
 }
+
+const STYLE = `
+.edit-actions{display:flex;flex-wrap:wrap;gap:.6rem;align-items:center;max-width:none;margin:.6rem 0 0}
+.edit-actions button{max-width:none;min-height:2.4rem;padding-inline:.8rem;font-size:.95rem;color:var(--ink)}
+.edit-actions .edit-go{background:var(--c0);border-color:var(--c0);color:var(--background);font-weight:600}
+.edit-go:disabled{opacity:.6}
+`;

@@ -28,6 +28,12 @@ export interface ResultView {
 
 type Update = NonNullable<ComparisonProgress["update"]>;
 
+/** CSS classes. A stacked cell has its former figure on a line of its own; the last two make a column or a block of each row. */
+const WIDE_LAYOUTS = ["as-rows", "as-rows is-stacked", "as-blocks"];
+const NARROW_LAYOUTS = ["as-columns is-stacked", "as-blocks"];
+/** The width of a phone in the pages' style, 40 rem. */
+const NARROW_PX = 640;
+
 /**
  * Creates the view.
  * @param unlike how the scenario differs from the advice or the sweep that it came from
@@ -63,11 +69,13 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
     warnings.element,
     derived.element,
   );
-  /** A table that would be cut off shows each row as a block. */
+  /** Takes the first layout that does not cut the table off. */
   const fitTable = (): void => {
-    figures.classList.remove("as-blocks");
-    const { scrollWidth = 0, clientWidth = 0 } = figures.querySelector(".scroll") ?? {};
-    figures.classList.toggle("as-blocks", scrollWidth > clientWidth);
+    for (const layout of liveRegion.clientWidth > NARROW_PX ? WIDE_LAYOUTS : NARROW_LAYOUTS) {
+      figures.className = `ask-figures ${layout}`;
+      const { scrollWidth = 0, clientWidth = 0 } = figures.querySelector(".scroll") ?? {};
+      if (scrollWidth <= clientWidth) return;
+    }
   };
   new ResizeObserver(fitTable).observe(liveRegion);
   intervals.addEventListener("change", fitTable);
@@ -97,6 +105,7 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
       rendered = update;
       const focused = figures.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
       figures.replaceChildren(...renderFigures(update, onScene));
+      figures.style.setProperty("--cells", String(figures.querySelector("tr")!.childElementCount));
       fitTable();
       if (focused)
         [...figures.querySelectorAll<HTMLElement>("[aria-label]")]

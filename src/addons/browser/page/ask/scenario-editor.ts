@@ -1,58 +1,58 @@
-/** A scenario's text for editing, with its errors by line. */
-import { addStyleSheet, button, make, saveButton } from "../dom.ts";
-import { renderProblems } from "../problem-list.ts";
-
-/** Simulates a text, or else returns its errors. */
-export type SubmitScenario = (text: string) => Promise<readonly string[]>;
+/** A text field with numbered lines. */
+import { addStyleSheet, make } from "../dom.ts";
 
 export class ScenarioEditor {
   readonly element: HTMLElement;
   readonly #text = make("textarea", {
     "aria-label": "The scenario’s text",
-    rows: "16",
     spellcheck: "false",
     autocapitalize: "off",
   });
-  readonly #problems = make("div", { role: "alert" });
-  /** The text that was last offered. The user has edited any other. */
-  #offered = "";
+  /** An invisible copy behind the field. It wraps alike, and so sets the field's height and the places of the numbers. */
+  readonly #lines = make("div", { class: "editor-lines", "aria-hidden": "true" });
 
-  /** @param name of the scenario's file */
-  constructor(name: string, submit: SubmitScenario) {
+  /** @param onTyped receives the text after each change by the user */
+  constructor(onTyped: (text: string) => void) {
     addStyleSheet(STYLE);
-    const simulate = button("Simulate this text", async () => {
-      simulate.disabled = true;
-      this.showProblems(await submit(this.#text.value));
-      simulate.disabled = false;
+    this.element = make("div", { class: "editor" }, make("div", {}, this.#lines, this.#text));
+    this.#text.addEventListener("input", () => {
+      this.#numberLines();
+      onTyped(this.text);
     });
-    const save = saveButton(name, () => this.#text.value, "Save this text");
-    this.element = make("div", { class: "editor" }, this.#problems, this.#text, make("p", {}, simulate, " ", save));
   }
 
-  get isEdited(): boolean {
-    return this.#text.value !== this.#offered;
+  get text(): string {
+    return this.#text.value;
   }
 
   set text(text: string) {
     this.#text.value = text;
-    this.#offered = this.#text.value;
-    this.showProblems([]);
+    this.#numberLines();
   }
 
-  showProblems(problems: readonly string[]): void {
-    this.#problems.replaceChildren(renderProblems(problems, (line) => this.#selectLine(line)));
+  /** @param line counted from 1; beyond the end, the last */
+  selectLine(line: number): void {
+    const lines = this.text.split("\n");
+    const index = Math.min(line, lines.length) - 1;
+    const start = lines.slice(0, index).reduce((length, text) => length + text.length + 1, 0);
+    this.#text.focus({ preventScroll: true });
+    this.#text.setSelectionRange(start, start + lines[index].length);
+    this.#lines.children[index].scrollIntoView({ block: "center" });
   }
 
-  #selectLine(line: number): void {
-    const lines = this.#text.value.split("\n");
-    const start = lines.slice(0, line - 1).reduce((length, text) => length + text.length + 1, 0);
-    this.#text.focus();
-    this.#text.setSelectionRange(start, start + (lines[line - 1] ?? "").length);
-    this.#text.scrollTop = ((line - 1) / lines.length) * this.#text.scrollHeight - this.#text.clientHeight / 2;
+  #numberLines(): void {
+    const lines = this.text.split("\n");
+    this.#lines.replaceChildren(...lines.map((line, i) => make("div", { "data-line": String(i + 1) }, line || " ")));
   }
 }
 
 const STYLE = `
-.editor textarea{display:block;box-sizing:border-box;width:100%;resize:vertical;padding:.6rem;font:.85rem/1.45 ui-monospace,monospace;color:inherit;background:var(--background);border:1px solid var(--soft-ink);border-radius:.4rem}
-.editor button{max-width:none}
+.editor{max-height:65vh;overflow-y:auto;margin-top:.6rem;background:var(--background);border:1px solid var(--soft-ink);border-radius:.4rem}
+.editor:focus-within{outline:2px solid var(--c0)}
+.editor>div{position:relative}
+.editor textarea,.editor-lines{box-sizing:border-box;margin:0;padding:.6rem .6rem .6rem 2.8rem;font:.85rem/1.45 ui-monospace,monospace;white-space:pre-wrap;overflow-wrap:break-word}
+.editor textarea{position:absolute;inset:0;width:100%;height:100%;overflow:hidden;resize:none;color:inherit;background:none;border:0;outline:0}
+.editor-lines{min-height:12rem}
+.editor-lines div{visibility:hidden}
+.editor-lines div::before{content:attr(data-line);visibility:visible;position:absolute;left:0;width:2.1rem;text-align:right;white-space:nowrap;color:var(--soft-ink)}
 `;

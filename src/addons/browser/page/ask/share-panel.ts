@@ -1,24 +1,29 @@
-/** Panel for reproducing a result elsewhere: scenario text, shell command and link. */
-import { make, saveButton } from "../dom.ts";
-import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
+/** Panel for taking the shown result elsewhere: its files, its command and a link. */
+import { type Answer, createAnswer, listing, section } from "../../../../../reports/answer/answer.ts";
+import { make, saveButton, setText } from "../dom.ts";
+import { type ComparisonSummary, DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";
+import { createFileButtons, createResultButtons } from "../result-files.ts";
+import { formatChanges } from "./change-text.ts";
+import type { ComparisonProgress } from "./comparison-progress.ts";
 import { encodeShareLink, listForeignFiles } from "./share-link.ts";
-import { toRunSpec, toShellCommand, type WhatIfState } from "./what-if-state.ts";
+import { describeOrigin, listChanges, toRunSpec, type WhatIfState } from "./what-if-state.ts";
 
 export interface SharePanel {
   readonly element: HTMLElement;
-  /** @param digests of the first seed by protocol, once known */
-  readonly show: (state: WhatIfState, digests?: { readonly [protocol: string]: string }) => void;
+  /** @param state the one whose figures are shown */
+  readonly show: (state: WhatIfState, progress: ComparisonProgress) => void;
 }
 
-/** @param baseline the scenario without changes, which the command adds */
+/** Its buttons wait for the figures that they belong to. */
 export function createSharePanel(baseline: RunSpec): SharePanel {
-  const { name = DEFAULT_SCENARIO_NAME, scenario, files = {} } = baseline;
+  const { name = DEFAULT_SCENARIO_NAME, files = {} } = baseline;
   let state: WhatIfState | undefined;
+  let update: ComparisonProgress["update"];
   /** Computed in advance: some browsers allow copying only during the click. */
   let link: string | undefined;
   const command = make("code");
-  const about = make("p", {}, formatInstructions(name, Object.keys(files)));
+  const instructions = formatInstructions(name, Object.keys(files));
   const linkButton = copyButton("Copy a link", () => link!);
   const linkNote = make("p", { class: "ask-soft" });
   const digestList = make("pre", { tabindex: "0" });
@@ -28,14 +33,22 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
     "With run in place of sweep, and --full in place of --seeds and its number, the command prints these digests.",
   );
   const digestDetails = make("details", {}, make("summary", {}, "Digests of the first seed"), digestNote, digestList);
-  const summary = make("summary", {}, "Reproduce in a terminal, or share");
-  const commandButton = copyButton("Copy", () => command.textContent, command);
+  const commandButton = copyButton("Copy", () => update!.command, command);
   const commandBox = make("div", { class: "command" }, make("pre", { tabindex: "0" }, command), commandButton);
-  const saveButtons = Object.entries({ [name]: scenario, ...files }).map(([file, text]) =>
-    saveButton(file, () => text),
+  const saveScenario = saveButton(name, () => update!.scenario);
+  const copyScenario = copyButton("Copy the scenario", () => update!.scenario);
+  const resultButtons = createResultButtons(name, "results", () => toAnswer(state!, update!, name, instructions));
+  const saving = make("p", { class: "ask-buttons" }, saveScenario, ...createFileButtons(files), ...resultButtons);
+  const sharing = make(
+    "details",
+    {},
+    make("summary", {}, "Reproduce in a terminal, or share"),
+    make("p", {}, instructions),
+    commandBox,
+    digestDetails,
+    make("p", { class: "ask-buttons" }, copyScenario, linkButton),
+    linkNote,
   );
-  const scenarioButton = copyButton("Copy the scenario", () => scenario);
-  const buttons = make("p", { class: "ask-buttons" }, ...saveButtons, scenarioButton, linkButton);
 
   const showLink = async (shown: WhatIfState) => {
     const fragment = await encodeShareLink(toRunSpec(shown), readPageFile);
@@ -46,18 +59,39 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
     linkNote.textContent = formatLinkNote(foreign, link);
   };
   return {
-    element: make("details", { class: "ask-along" }, summary, about, commandBox, digestDetails, buttons, linkNote),
-    show: (next, digests) => {
-      digestDetails.hidden = Object.keys(digests ?? {}).length === 0;
-      digestList.textContent = Object.entries(digests ?? {})
-        .map((entry) => entry.join("  "))
-        .join("\n");
+    element: make("div", { class: "ask-along" }, saving, sharing),
+    show: (next, progress) => {
+      update = progress.update;
+      const digests = Object.entries(update?.digests ?? {});
+      digestDetails.hidden = digests.length === 0;
+      digestList.textContent = digests.map((entry) => entry.join("  ")).join("\n");
+      setText(command, update?.command ?? "…");
+      for (const button of [saveScenario, copyScenario, commandButton]) button.disabled = update === undefined;
+      for (const button of resultButtons) button.disabled = update === undefined || !progress.isOver;
       if (next === state) return;
       state = next;
-      command.textContent = toShellCommand(next);
       void showLink(next);
     },
   };
+}
+
+/** All that the panel shows, and what repeats it. */
+function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, instructions: string): Answer {
+  const { site, table, footnote, warnings, derived, command, scenario } = update;
+  return createAnswer({
+    title: state.adjustable.title,
+    facts: [site],
+    tables: [{ ...table, notes: [footnote] }],
+    headline: [formatChanges(listChanges(state)) || "Baseline"],
+    method: describeOrigin(state),
+    warnings,
+    sections: [
+      ...section("derived", "Derived settings", derived),
+      ...section("repeat", "Reproduce in a terminal", [instructions]),
+      listing("command", "", [command]),
+      listing("scenario", name, [scenario]),
+    ],
+  });
 }
 
 function formatInstructions(name: string, files: readonly string[]): string {

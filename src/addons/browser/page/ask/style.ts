@@ -5,6 +5,7 @@ export const WHAT_IF_STYLE = `
 .ask [hidden]{display:none!important}
 .ask button,.ask select{font:inherit;font-size:.9rem;color:inherit;background:var(--ask-ground);border:1px solid var(--ask-faint);border-radius:.4rem;padding:.3rem .7rem;min-height:2.4rem;max-width:100%}
 .ask button{cursor:pointer}
+.ask button:disabled{opacity:.5;cursor:default}
 .ask-settings{display:grid;gap:1rem 1.8rem;grid-template-columns:repeat(auto-fill,minmax(min(100%,18rem),1fr));align-items:start;margin:1rem 0}
 .ask .ask-setting{display:block;min-width:0}
 .ask-setting b,.ask-setting legend{font-weight:600;font-size:.92rem}
@@ -24,12 +25,22 @@ export const WHAT_IF_STYLE = `
 .ask-trouble{margin:0 0 .8rem}
 .ask-trouble>p{margin:0;font-weight:600}
 .ask-panel li{overflow-wrap:anywhere}
-.ask-buttons{display:flex;flex-wrap:wrap;gap:.4rem}
+.ask-buttons{max-width:none;display:flex;flex-wrap:wrap;gap:.4rem}
 .ask-soft{color:var(--ask-soft);margin:0;font-size:.92rem}
 .ask progress{width:100%;height:.5rem;accent-color:var(--ask-mark)}
 .ask-figures .scroll{margin-top:.8rem}
 .ask-figures{--block-width:7.6rem}
-.ask-figures:not(.as-blocks) .estimates td:not([colspan]){white-space:nowrap}
+.as-rows .estimates td:not([colspan]){white-space:nowrap}
+.is-stacked .before{display:block;font-size:.9em;white-space:nowrap}
+.as-columns .arms table{display:block}
+.as-columns .arms :is(thead,tbody .description){display:none}
+.as-columns .arms tbody{display:grid;grid-auto-flow:column;grid-template-rows:repeat(var(--cells),auto);grid-auto-columns:minmax(min-content,1fr);padding:0 .5rem;font-size:.8rem}
+.as-columns .arms tbody tr{display:contents}
+.as-columns .arms tbody tr>:is(th,td){display:flex;flex-direction:column;grid-column:auto;position:relative;min-width:0;padding:.25rem .15rem;border:0;text-align:left;overflow-wrap:normal}
+.as-columns .arms tbody tr>th{font-size:.68rem;font-weight:600;justify-content:end}
+.as-columns .arms tbody tr>td{padding-top:1.3rem;border-top:1px solid var(--grid)}
+.as-columns .arms td::before{content:none}
+.as-columns .arms tr:first-child td::before{content:attr(data-title);position:absolute;top:.2rem;white-space:nowrap;font-size:.72rem;font-weight:600;color:var(--ask-soft)}
 .ask-figures .estimates.arms th[scope=row]{width:auto}
 .ask-figures td small{white-space:normal}
 .ask-panel:not(:has(.ask-intervals :checked)) :is(td,.ask-intervals) small{display:none}

@@ -5,7 +5,6 @@ import type { Engine, FaultEntry, RunSpec } from "../messages.ts";
 import { renderProblems } from "../problem-list.ts";
 import { ComparisonScheduler } from "./comparison-scheduler.ts";
 import { createControls } from "./controls.ts";
-import { createEditPanel } from "./edit-panel.ts";
 import { createResultView, type OnScene } from "./result-view.ts";
 import { anchorTouchedControl } from "./scroll-anchor.ts";
 import { createSharePanel } from "./share-panel.ts";
@@ -47,8 +46,6 @@ export interface WhatIfListeners {
   readonly onSpec?: (spec: RunSpec) => void;
   /** Enables "Watch" buttons for missed alarms. */
   readonly onScene?: OnScene;
-  /** Enables the editor, and receives its scenario. */
-  readonly onEdited?: (spec: RunSpec) => void;
 }
 
 /** Mounts the panel and starts simulating the baseline. */
@@ -73,7 +70,7 @@ export function mountWhatIfPanel(
     status.remove();
     const baseline = baselineState(spec, answer);
     const restored = restoreState(baseline, initialSpec);
-    panel = startPanel(container, engine, baseline, restored, scheduler, listeners);
+    panel = startPanel(container, baseline, restored, scheduler, listeners);
     // A link may lack the settings that its changes inherit from the baseline, and then runs again with them.
     if (`${toRunSpec(restored).set ?? []}` !== `${initialSpec.set ?? []}`) panel.change((state) => state);
     for (const change of pendingUpdates.splice(0)) panel.change(change);
@@ -101,18 +98,16 @@ export function mountWhatIfPanel(
 /** @param state with the changes that the panel was opened with */
 function startPanel(
   container: HTMLElement,
-  engine: Engine,
   baseline: WhatIfState,
   state: WhatIfState,
   scheduler: ComparisonScheduler,
-  { onSpec, onScene, onEdited }: WhatIfListeners,
+  { onSpec, onScene }: WhatIfListeners,
 ) {
   /** Shown while the current state is rejected. */
   let lastValid = baseline;
   let debounce: ReturnType<typeof setTimeout> | undefined;
-  const view = createResultView(describeOrigin(baseline.asked), onScene);
+  const view = createResultView(describeOrigin(baseline), onScene);
   const sharing = createSharePanel(baseline.asked);
-  const editing = onEdited && createEditPanel(engine, toRunSpec(state), onEdited);
   const controls = createControls(baseline.adjustable.settings, (setting, step) => {
     view.follow(setting);
     change(withStep(state, setting, step));
@@ -123,15 +118,16 @@ function startPanel(
     const now = scheduler.progressFor(toRunSpec(state));
     if (now.update !== undefined) lastValid = state;
     const shown = now.problems.length > 0 ? lastValid : state;
+    const progress = scheduler.progressFor(toRunSpec(shown));
     controls.show(state);
     undoButton.hidden = listChanges(state).length === 0;
     view.show({
       changes: listChanges(shown),
-      progress: scheduler.progressFor(toRunSpec(shown)),
+      progress,
       seeds: countSeeds(baseline.asked),
       refused: now.problems.length > 0 ? { changes: listChanges(state), problems: now.problems } : undefined,
     });
-    sharing.show(state, now.update?.digests);
+    sharing.show(shown, progress);
   };
   const change = (next: WhatIfState) => {
     state = next;
@@ -139,13 +135,12 @@ function startPanel(
     debounce = setTimeout(() => {
       scheduler.schedule(toRunSpec(state));
       onSpec?.(toRunSpec(state));
-      editing?.show(toRunSpec(state));
       show();
     }, DEBOUNCE_MS);
     show();
   };
 
-  container.append(controls.element, undoButton, view.element, editing?.element ?? "", sharing.element);
+  container.append(controls.element, undoButton, view.element, sharing.element);
   const stopAnchoring = anchorTouchedControl(container, ".ask-setting");
   show();
   return {

@@ -1,6 +1,6 @@
 /** State of the what-if panel, and its conversion to scenario overrides. */
 import { formatCountOf } from "../../../../../models/base/number-format.ts";
-import { shellCommand } from "../../../../../models/base/shell-command.ts";
+import { joinList } from "../../../../../models/base/text-format.ts";
 import { WHAT_IF_SEEDS_MAX } from "../../../../../reports/page/embedded-simulator.ts";
 import type { AdjustableSetting, AdjustableSettings, FaultEntry, RunSpec, SiteNode } from "../messages.ts";
 
@@ -136,24 +136,19 @@ export function countSeeds({ seeds = 1 }: RunSpec): number {
   return seeds > 1 ? Math.min(seeds, WHAT_IF_SEEDS_MAX) : USUAL_SEEDS;
 }
 
-/** Why the baseline's figures may differ from those of the report or advice that it came from; "" if they do not. */
-export function describeOrigin(spec: RunSpec): string {
+/** Why the baseline's figures may differ from those of the report, advice or file that it came from; "" if they do not. */
+export function describeOrigin({ asked: spec, adjustable: { omitted } }: WhatIfState): string {
   const { unlike = [], seeds = countSeeds(spec) } = spec;
   const otherSeeds =
     seeds === countSeeds(spec) ? [] : `The report has ${formatCountOf(seeds, "seed")}, so its figures differ.`;
-  return [unlike, otherSeeds].flat().join(" ");
-}
-
-/** Returns the shell command that prints the same figures. */
-export function toShellCommand(state: WhatIfState): string {
-  const stepArgs = activeSteps(state).map(({ setting, step }) => setting.steps[step].typed);
-  const extraArgs = siteOverrides(state).map((override) => shellCommand(" --set", override));
-  return [state.adjustable.command, ...stepArgs, ...extraArgs, ` --seeds ${countSeeds(state.asked)}`].join("");
+  const sections = joinList(omitted.map((section) => `“${section}”`));
+  const notRun = omitted.length === 0 ? [] : `A page does not run the scenario’s ${sections}; a terminal does.`;
+  return [unlike, otherSeeds, notRun].flat().join(" ");
 }
 
 const PLACEMENT_PREFIX = "nodes.placement=";
 const FAULTS_PREFIX = "faults=";
-/** Centimetres are precise enough and keep the command short. */
+/** Centimetres are precise enough and keep the scenario short. */
 const CM_PER_M = 100;
 
 /** The changes made in the animation. They are compared with the baseline over the same measured time, and with the same routing. */

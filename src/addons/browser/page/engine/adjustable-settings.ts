@@ -3,11 +3,10 @@
 import { US_PER_DAY } from "../../../../../models/base/units.ts";
 import { createMedium } from "../../../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
-import { formatCommand } from "../../../../platform/node/command.ts";
 import { build } from "../../../../run/build/build.ts";
 import { isWithin, overriddenPaths } from "../../../../scenario/network-overrides.ts";
 import { refusingOutOfRange, type Scenario } from "../../../../scenario/resolved.ts";
-import { offersRpl, overridesWithoutTuning } from "../../../../scenario/tune/tune-defaults.ts";
+import { offersRpl } from "../../../../scenario/tune/tune-defaults.ts";
 import { isInference } from "../../../../study/candidates.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
 import {
@@ -24,6 +23,7 @@ import {
 import type { ReadableSettings } from "./movable/setting-steps.ts";
 import { thresholdSetting } from "./movable/threshold-setting.ts";
 import { openRunSpec, setupErrorToRefusal } from "./open-spec.ts";
+import { listVaryingSections } from "./repeat-comparison.ts";
 import { dutyCycleMode } from "./site-layout.ts";
 
 /** Larger worlds are not built for inspection, since a link may carry any size. Our choice. */
@@ -42,14 +42,13 @@ export function listAdjustableSettings(spec: RunSpec): AdjustableSettings {
   const opened = openRunSpec(spec);
   const { scenario } = opened.opened;
   const { settings } = scenario;
-  const { request } = opened;
   const nodes = settings.nodes.count ?? null;
   const durationUs = settings.duration ?? null;
   const isLarge = (nodes ?? 0) > MAX_NODES || (durationUs ?? 0) > MAX_DURATION_US;
   return {
     title: settings.title,
     settings: isLarge ? settingsFromText(scenario) : settingsFromWorld(spec, opened),
-    command: `npx ${formatCommand({ ...request, set: [...request.set, ...overridesWithoutTuning(scenario)] }, "sweep")}`,
+    omitted: [...listVaryingSections(scenario), ...(scenario.tune === undefined ? [] : ["tune"])],
     inherited: inheritedOverrides(scenario),
     nodes,
     durationUs,

@@ -25,11 +25,14 @@ import { showingChangedAlarms, withChanges } from "../../../../views/summary/cha
 import { Refusal } from "../../platform/refusal.ts";
 import type { ComparisonSummary, EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 import { localExecutor, parallelExecutor } from "./executor.ts";
-import { createFileReader, openToSimulate, setupErrorToRefusal, toScenarioRequest } from "./open-spec.ts";
+import { createFileReader, openToSimulate, setupErrorToRefusal } from "./open-spec.ts";
+import { oneCellOverrides, prepareRecipe } from "./repeat-comparison.ts";
 import { toProblemMessages } from "./run-requests.ts";
 import { missedAlarmScene } from "./scenes.ts";
 
 type ComparisonRequest = Extract<EngineRequest, { readonly kind: "judge" }>;
+
+type RecipeFor = ReturnType<typeof prepareRecipe>;
 
 /** The changed scenario or its baseline. */
 interface Side {
@@ -66,18 +69,19 @@ async function compareSides(
   // A protocol that the change does not reach has the baseline's keys, and is not simulated again.
   const sides = [asked, baseline ?? []].flat().map((spec) => openSide(spec, seeds, new Map(baselineRuns)));
   const [own] = sides;
+  const recipeFor = prepareRecipe(asked, seeds);
   const send = (summary: ComparisonSummary, worlds: number): void => {
     const digests = worlds === 0 ? {} : own.store.digests();
     respond({ id, kind: "judged", ...summary, worlds, digests, baselineRuns: sides.at(-1)!.cache });
   };
-  const preview = countCompleteSeeds(own) > 0 ? undefined : await runPreview(sides, signal);
+  const preview = countCompleteSeeds(own) > 0 ? undefined : await runPreview(sides, recipeFor, signal);
   if (preview !== undefined) send(preview, 0);
 
   let seedsShown = 0;
   const onProgress = (): void => {
     if (signal.aborted) return;
     const complete = Math.min(...sides.map(countCompleteSeeds));
-    if (complete > seedsShown) send(summarise(sides, complete), complete);
+    if (complete > seedsShown) send(summarise(sides, complete, recipeFor), complete);
     seedsShown = complete;
     const { arms, doneBySeed } = own.store.counts(own.plan.seeds);
     respond({ id, kind: "progress", done: doneBySeed.reduce((sum, done) => sum + done) / (arms * seeds) });
@@ -91,8 +95,9 @@ async function compareSides(
 }
 
 function openSide(spec: RunSpec, seeds: number, cache: ResultCache): Side {
-  openToSimulate(spec);
-  const plan = planStudyFromText(spec.scenario, { ...toScenarioRequest(spec), seeds }, createFileReader(spec.files));
+  const { opened, request } = openToSimulate(spec);
+  const set = [...request.set, ...oneCellOverrides(opened.scenario)];
+  const plan = planStudyFromText(spec.scenario, { ...request, set, seeds }, createFileReader(spec.files));
   return { spec, plan, cache, store: new MemoryStore(plan, cache) };
 }
 
@@ -122,7 +127,11 @@ function buildWorldOrRefuse({ opened, request }: StudyPlan): WorldSpec {
  * Simulates the start of the first run. Skipped if the run is short or cannot be shortened, has faults (which the start may miss), or has a
  * written warm-up (which is not measured). A derived one shrinks with the run.
  */
-async function runPreview(sides: readonly Side[], signal: AbortSignal): Promise<ComparisonSummary | undefined> {
+async function runPreview(
+  sides: readonly Side[],
+  recipeFor: RecipeFor,
+  signal: AbortSignal,
+): Promise<ComparisonSummary | undefined> {
   const { durationUs, warmupUs, nodes, faults } = buildWorldOrRefuse(sides[0].plan);
   const samples = sumBy(nodes, ({ sensor }) => sensor?.count ?? 0);
   const hasFixedWarmup = sides[0].plan.opened.scenario.written.warmup !== undefined && warmupUs !== undefined;
@@ -136,16 +145,17 @@ async function runPreview(sides: readonly Side[], signal: AbortSignal): Promise<
     const { study, isWhole } = await runStudy(plan, { store, executor: localExecutor(spec.files), signal });
     if (!isWhole || study.failures.length > 0) return undefined;
   }
-  return summarise(shorter, 1);
+  return summarise(shorter, 1, recipeFor);
 }
 
 /**
  * Returns what `sweep` prints first for this many seeds, with the changes against the baseline.
  * @throws {Refusal} if every simulation failed
  */
-function summarise([own, baseline]: readonly Side[], seeds: number): ComparisonSummary {
+function summarise([own, baseline]: readonly Side[], seeds: number, recipeFor: RecipeFor): ComparisonSummary {
   const before = baseline && readStudy(baseline, seeds);
-  const study = before ? showingChangedAlarms(readStudy(own, seeds), before) : readStudy(own, seeds);
+  const written = readStudy(own, seeds);
+  const study = before ? showingChangedAlarms(written, before) : written;
   const decision = concludeStudy(study);
   const comparison = compareStudy(study);
   const answer = withAllDiagnostics(bareComparison(study, decision, comparison), study, decision, true);
@@ -164,6 +174,7 @@ function summarise([own, baseline]: readonly Side[], seeds: number): ComparisonS
   const rowIds = tables[0].groups.flatMap(({ rows }) => rows.map(({ id }) => id));
   const inTableOrder = best.toSorted((a, b) => rowIds.indexOf(a.arm.protocol) - rowIds.indexOf(b.arm.protocol));
   return {
+    ...recipeFor(study.show === written.show ? undefined : study.show),
     site: [`${answer.facts.join(", ")}.`, answer.limits ?? []].flat().join(" "),
     table: tables[0],
     footnote: [footnote, ...new Set(caveats)].join(" "),

@@ -184,7 +184,8 @@ for (const [name, path, start] of [
       await press("Edit the scenario");
       await until(`${all("textarea")}[0].value.includes("delta: 5")`);
       const text = await tab.evaluate(`${all("textarea")}[0].value`);
-      expect(await tab.download(`${control("Save this text")}.click()`)).toEqual({
+      await until(`${all(".ask-headline")}[0].textContent !== "Baseline" && ${control("Save my site.yaml")}`);
+      expect(await tab.download(`${control("Save my site.yaml")}.click()`)).toEqual({
         name: "my site.yaml",
         content: Buffer.from(text),
       });

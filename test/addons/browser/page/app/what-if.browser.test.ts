@@ -4,12 +4,14 @@ import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { cells } from "../../../../../models/battery/cells.ts";
 import type { RunResult } from "../../../../../src/run/result/result.ts";
 import { called } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, type OpenedPage, openPage } from "../../../../reports/page/browser.ts";
 import { sweepHere } from "../../../../support/threads-here.ts";
+import { expectRepeatedFigures } from "./saved-files.ts";
 
 sweepHere();
 
@@ -97,53 +99,7 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
     temporary.remove();
   });
 
-  /** The offered command's arguments, as a shell reads them. */
-  const offeredWords = async (): Promise<string[]> => {
-    const command = await opened.page.textContent(".ask-along code");
-    return [...command!.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, ...forms]) => forms.find(Boolean)!).slice(2);
-  };
-
-  /** Compares each figure of the finished table, and its interval, with those that the offered command prints. */
-  async function expectFiguresOfCommand(): Promise<void> {
-    const { page } = opened;
-    await page.locator(".ask progress").waitFor({ state: "hidden", timeout: 60_000 });
-    const shown = await page.locator(".ask-figures tbody tr:not(.description)").evaluateAll((rows) =>
-      rows.map((row) =>
-        Array.from(row.children, (cell) =>
-          [...cell.childNodes]
-            .filter((part) => !["before", "change"].includes((part as Element).className))
-            .map((part) => part.textContent)
-            .join(" "),
-        ),
-      ),
-    );
-    expect(await page.locator(".ask-figures .scroll").evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
-    const [verb, name, ...flags] = await offeredWords();
-    // The user saves the page's copy of the scenario.
-    const file = temporary.write(name, JSON.parse((await page.textContent("#live-data"))!).scenario);
-    const out = join(temporary.folder, "sweep");
-    const { code, stdout, stderr } = await called(verb, file, ...flags, "--out", out, "--format", "markdown");
-    expect(code, stderr).toBe(0);
-    const [titles, , ...rows] = /(?:^\|.*\n)+/m
-      .exec(stdout)![0]
-      .trim()
-      .split("\n")
-      .map((line) => line.split("|").slice(1, -1));
-    // The panel keeps the baseline's units, whose conversion run-comparison.test.ts checks.
-    const units = await page
-      .locator(".ask-figures thead tr > *")
-      .evaluateAll((heads) => heads.map((head) => head.querySelector("small")?.textContent));
-    const hasSameUnit = (_: string, i: number) => !units[i] || titles[i].includes(`(${units[i]})`);
-    expect(titles.filter(hasSameUnit).length).toBeGreaterThan(titles.length / 2);
-    const numbersIn = (cells: readonly string[]) =>
-      cells
-        .filter(hasSameUnit)
-        .join(" ")
-        // The page omits an interval whose ends are equal.
-        .replaceAll(/\[(\S+), \1\]/g, "")
-        .match(/\d[\d,.]*\d|\d/g);
-    expect(shown.map(numbersIn)).toEqual(rows.map(numbersIn));
-  }
+  const expectFiguresOfCommand = () => expectRepeatedFigures(opened.page);
 
   if (scenario.includes("tune:"))
     it("offers a command that keeps the defaults of tune, and searches nothing", expectFiguresOfCommand);
@@ -169,12 +125,10 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
     const digests = Object.entries(expected.protocols).map(([protocol, { digest }]) => `${protocol}  ${digest}`);
     await expect.poll(() => page.textContent(".ask-along details pre"), { timeout: 60_000 }).toBe(digests.join("\n"));
     // Digests cover neither lifetimes nor texts.
-    const request = JSON.stringify([
-      scenario,
-      { set: (await offeredWords()).filter((_, i, all) => all[i - 1] === "--set") },
-    ]);
-    expect(await page.evaluate(`resonance.run(...${request})`)).toEqual(expected);
-    await expectFiguresOfCommand();
+    const saved = await expectFiguresOfCommand();
+    expect((await page.evaluate<RunResult>(`resonance.run(${JSON.stringify(saved)})`)).protocols).toEqual(
+      expected.protocols,
+    );
     await page.getByText("Undo all changes").click();
     expect(complaints).toEqual([]);
   });
@@ -195,7 +149,9 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
       await expect
         .poll(() => opened.page.locator(".ask-panel").allInnerTexts(), { timeout: 60_000 })
         .toEqual([expect.stringContaining(" → ")]);
-      expect(await offeredWords()).toEqual(expect.arrayContaining(set));
-      await expectFiguresOfCommand();
+      expect(parse(await expectFiguresOfCommand())).toMatchObject({
+        nodes: { placement: { kind: "points" } },
+        faults: [{ kind: "down" }],
+      });
     });
 });

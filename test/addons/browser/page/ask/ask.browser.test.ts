@@ -58,7 +58,7 @@ describe.skipIf(!hasChromium)(
         [["CoAP"], ["radio.leaves.pollInterval=10s"]],
       ]);
       await page.getByText("Reproduce in a terminal").click();
-      const command = "npx resonance sweep scenario.yaml --set radio.leaves.pollInterval=10s --seeds 5";
+      const command = "npx resonance sweep scenario.yaml # radio.leaves.pollInterval=10s";
       expect(await page.getByText(command).isVisible()).toBe(true);
       expect(await page.evaluate("document.documentElement.scrollWidth - innerWidth")).toBeLessThanOrEqual(0);
 

@@ -18,6 +18,8 @@ export function fakeUpdate(asked: RunSpec, worlds: number): ComparisonUpdate {
   });
   return {
     worlds,
+    scenario: asked.scenario,
+    command: `npx resonance sweep scenario.yaml # ${asked.set}`,
     site: `24 h, ${worlds} seeds.`,
     table: {
       id: "best",

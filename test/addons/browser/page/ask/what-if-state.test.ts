@@ -11,7 +11,6 @@ import {
   listChanges,
   restoreState,
   toRunSpec,
-  toShellCommand,
   withFaults,
   withPositions,
   withStep,
@@ -19,7 +18,7 @@ import {
 import { openRunSpec } from "../../../../../src/addons/browser/page/engine/open-spec.ts";
 import type { AdjustableSetting, AdjustableSettings } from "../../../../../src/addons/browser/page/messages.ts";
 
-const step = (label: string, ...set: string[]) => ({ label, set, typed: set.map((one) => ` --set ${one}`).join("") });
+const step = (label: string, ...set: string[]) => ({ label, set });
 const relays: AdjustableSetting = {
   name: "nodes that relay",
   isOrdered: false,
@@ -37,7 +36,7 @@ const polls: AdjustableSetting = {
 const panel: AdjustableSettings = {
   title: "x",
   settings: [relays, polls],
-  command: "npx resonance sweep x",
+  omitted: [],
   inherited: [],
   nodes: 5,
   durationUs: 1,
@@ -53,14 +52,12 @@ describe("the what-if state", () => {
   test("starts without changes", () => {
     expect(listChanges(baseline)).toEqual([]);
     expect(toRunSpec(baseline)).toBe(baseline.asked);
-    expect(toShellCommand(baseline)).toBe(`${panel.command} --seeds 5`);
   });
 
-  test("appends a change to the existing overrides and to the command", () => {
+  test("appends a change to the existing overrides", () => {
     const state = select(baseline, POLL_EVERY_10_S);
     expect(listChanges(state)).toEqual([{ doing: "Polling", label: "every 10 s", before: "every 20 s" }]);
     expect(toRunSpec(state).set).toEqual(["nodes.count=5", "radio.leaves.pollInterval=10s"]);
-    expect(toShellCommand(state)).toBe("npx resonance sweep x --set radio.leaves.pollInterval=10s --seeds 5");
   });
 
   test("ignores a hidden setting, and restores its value when it reappears", () => {
@@ -94,11 +91,11 @@ describe("the what-if state", () => {
     expect(listChanges(again)).toEqual(listChanges(placed));
   });
 
-  test("lists an arbitrary override from a link, and quotes it for the shell", () => {
+  test("lists an arbitrary override from a link, and keeps it", () => {
     // `moved` is the number of trailing overrides that come from the panel.
     const state = restoreState(baseline, { scenario: "title: x", set: ["nodes.count=5", "title=';ls'"], moved: 1 });
     expect(listChanges(state)).toEqual([{ doing: "with", label: "title=';ls'" }]);
-    expect(toShellCommand(state)).toBe(`${panel.command} --set "title=';ls'" --seeds 5`);
+    expect(toRunSpec(state).set).toEqual(["nodes.count=5", "title=';ls'"]);
   });
 
   describe("with a fault", () => {
@@ -110,7 +107,6 @@ describe("the what-if state", () => {
     test("has an override for it, which survives a share link", () => {
       const spec = toRunSpec(withOutage);
       expect(spec).toMatchObject({ set: ["nodes.count=5", override], moved: 1 });
-      expect(toShellCommand(withOutage)).toBe(`${panel.command} --set '${override}' --seeds 5`);
       expect(toRunSpec(restoreState(baseline, spec))).toEqual(spec);
     });
 
@@ -147,7 +143,6 @@ describe("the what-if state", () => {
     // Positions are shifted by (10, −5), so that the lowest coordinates are 0.
     const placement = "nodes.placement={kind: points,nodes: [[0m,0m],[10m,20m]],gateways: [[12.5m,0m]]}";
     expect(toRunSpec(state).set?.slice(2)).toEqual(["nodes.gateways=1", placement]);
-    expect(toShellCommand(state)).toMatch(`10s --set nodes.gateways=1 --set "${placement}"`);
     const byFile = withPositions(baselineState({ scenario: "" }, { ...panel, nodes: null }), placed);
     expect(toRunSpec(byFile).set).toEqual(["nodes.count=2", "nodes.gateways=1", placement]);
     expect(listChanges(state).at(-1)).toEqual({ doing: "nodes", label: "as placed on the map" });

@@ -105,9 +105,6 @@ protocols: { mqtt: {}, resonance: { threshold: 0.00278 } }`,
     });
     expect(labels(changed, "listening interval")?.slice(1, 4)).toEqual(["every 5 s", "[every 10 s]", "every 20 s"]);
     expect(labels(changed, "losses by interference")).toEqual(["0 %", "10 %", "[15 %]", "20 %", "30 %"]);
-    expect(changed.command).toBe(
-      'npx resonance sweep scenario.yaml --seed "it\'s 1" --set radio.leaves.pollInterval=10s --set channel.loss=15%',
-    );
   });
 
   test("are available for networks too large to animate", () => {

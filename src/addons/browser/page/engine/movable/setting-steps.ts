@@ -1,7 +1,6 @@
 /** Helpers that build the steps of what-if settings from round values. */
 
 import type { Parameter } from "../../../../../../models/base/parameters.ts";
-import { shellCommand } from "../../../../../../models/base/shell-command.ts";
 import { US_PER_MIN, US_PER_MS, US_PER_S } from "../../../../../../models/base/units.ts";
 import { scenarioDescription } from "../../../../../scenario/description.ts";
 import { type FoundSetting, findSetting } from "../../../../../scenario/find-setting.ts";
@@ -27,7 +26,7 @@ export function locateSetting(path: string, readable: ReadableSettings): Located
 /** Creates a step. Units follow their numbers without a space, to avoid shell quoting. */
 export function createStep(label: string, changes: SettingOverrides): SettingStep {
   const set = changes.map(([path, value]) => `${path}=${String(value).replace(/^([\d.]+) (?=\S+$)/u, "$1")}`);
-  return { label, set, typed: set.map((assignment) => shellCommand(" --set", assignment)).join("") };
+  return { label, set };
 }
 
 /** Creates a setting with ascending steps around the scenario's own; `undefined` if there is no other step. */

@@ -1,0 +1,47 @@
+/** The texts that the user has typed into a page's editor. They last as long as the browser's tab. */
+
+/** What a text started from. */
+export interface DraftSource {
+  /** Of the scenario's file. */
+  readonly name: string;
+  readonly scenario: string;
+  /** Its input files that the page carries. */
+  readonly pageFiles?: readonly string[];
+}
+
+interface Draft extends DraftSource {
+  readonly text: string;
+}
+
+/** Local files share one storage. */
+const KEY = `resonance drafts ${location.pathname}`;
+
+/** A browser may refuse storage. The texts then last until a reload. */
+function tryStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The latest comes last. */
+let drafts: readonly Draft[] = tryStorage((storage) => JSON.parse(storage.getItem(KEY) ?? "[]")) ?? [];
+
+const isOf = (source: DraftSource, { name, scenario }: Draft): boolean =>
+  name === source.name && scenario === source.scenario;
+
+export function readDraft(source: DraftSource): string | undefined {
+  return drafts.find((draft) => isOf(source, draft))?.text;
+}
+
+/** @param text `undefined` discards it */
+export function writeDraft(source: DraftSource, text: string | undefined): void {
+  drafts = [...drafts.filter((draft) => !isOf(source, draft)), ...(text === undefined ? [] : [{ ...source, text }])];
+  tryStorage((storage) => storage.setItem(KEY, JSON.stringify(drafts)));
+}
+
+/** The source of the text that was typed last, if any. */
+export function latestDraftSource(): DraftSource | undefined {
+  return drafts.at(-1);
+}

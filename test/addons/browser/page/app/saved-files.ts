@@ -1,0 +1,107 @@
+/** Saves what a page offers, and compares it with what the page shows. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Locator, Page } from "playwright-core";
+import { expect } from "vitest";
+import { temporaryFolder } from "../../../../cli/temporary.ts";
+import { runOfferedCommand, type TextTable } from "../offered-command.ts";
+
+/** Simulations start several workers, perhaps on a busy machine. */
+export const LONG_WAIT = { timeout: 240_000 };
+
+/** Presses a button, and puts the file that it saves into a folder. */
+export async function save(button: Locator, folder: string) {
+  const [download] = await Promise.all([button.page().waitForEvent("download"), button.click()]);
+  const name = download.suggestedFilename();
+  const path = join(folder, name);
+  await download.saveAs(path);
+  return { name, path, text: readFileSync(path, "utf8") };
+}
+
+/** Waits until "What if?" has its last seed. */
+export async function whatIfFinished(page: Page): Promise<void> {
+  await page.locator(".ask-along button:enabled", { hasText: "Save a report" }).waitFor(LONG_WAIT);
+}
+
+/** The text of a page's table, without the figures from before a change. */
+export function readTable(table: Locator): Promise<TextTable> {
+  return table.locator("tr:not(.description)").evaluateAll((rows) =>
+    rows.map((row) =>
+      Array.from(row.children, (cell) => {
+        const parts = [...cell.childNodes].filter(
+          (part) => !["before", "change"].includes((part as Element).className),
+        );
+        const [first = "", ...others] = parts.map((part) => part.textContent!.replaceAll("\u00a0", " "));
+        return [first, ...others.map((part) => (row.closest("thead") ? `(${part})` : part))].join(" ");
+      }),
+    ),
+  );
+}
+
+/** A page omits an interval whose ends are equal. */
+const numbersIn = (cells: readonly string[]) =>
+  cells
+    .join(" ")
+    .replaceAll(/\[(\S+), \1\]/g, "")
+    .match(/\d[\d,.]*\d|\d/g);
+
+/** The panel keeps the baseline's units, whose conversion run-comparison.test.ts checks. */
+function expectSameFigures([titles, ...shown]: TextTable, [printedTitles, ...printed]: TextTable): void {
+  const withoutUnit = (title: string) => title.replace(/ \([^()]*\)$/, "");
+  expect(titles.slice(1).map(withoutUnit)).toEqual(printedTitles.slice(1).map(withoutUnit));
+  const hasSameUnit = (_: string, i: number) => i === 0 || titles[i] === printedTitles[i];
+  expect(titles.filter(hasSameUnit).length).toBeGreaterThan(titles.length / 2);
+  const figuresOf = (row: readonly string[]) => numbersIn(row.filter(hasSameUnit));
+  expect(shown.map(figuresOf)).toEqual(printed.map(figuresOf));
+}
+
+/** Each figure of a table is its CSV's, to the digits shown. */
+export function expectSameAsCsv([titles, ...rows]: TextTable, csv: string): void {
+  const [head, ...lines] = csv
+    .trimEnd()
+    .split("\r\n")
+    .map((line) =>
+      Array.from(`${line},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g), ([, quoted, plain]) => quoted ?? plain),
+    );
+  expect(lines).toHaveLength(rows.length);
+  for (const [row, cells] of rows.entries())
+    for (const [column, cell] of cells.entries()) {
+      const saved = lines[row][column === 0 ? 0 : head.indexOf(titles[column])];
+      if (saved.replaceAll("\u00a0", " ") === cell || !/^\d/.test(cell)) continue;
+      const shown = Number.parseFloat(cell.replaceAll(",", ""));
+      const halfDigit = 10 ** -(/^[\d,]+\.(\d+)/.exec(cell)?.[1].length ?? 0) / 2;
+      expect(Math.abs(Number(saved) - shown), `${cell}: ${saved}`).toBeLessThanOrEqual(
+        Math.max(0.0051 * shown, halfDigit),
+      );
+    }
+}
+
+/** Opens a saved report, and returns its table and its text. */
+export async function readReport(page: Page, path: string) {
+  const report = await page.context().browser()!.newPage();
+  await report.setContent(readFileSync(path, "utf8"));
+  const read = { table: await readTable(report.locator("table")), text: await report.innerText("body") };
+  await report.close();
+  return read;
+}
+
+/**
+ * Saves all files of the finished "What if?" into an empty folder. The CSV, the report and the offered command must have its figures.
+ * @returns the saved scenario
+ */
+export async function expectRepeatedFigures(page: Page): Promise<string> {
+  await whatIfFinished(page);
+  const { folder, remove } = temporaryFolder();
+  const shown = await readTable(page.locator(".ask-figures table"));
+  expect(await page.locator(".ask-figures .scroll").evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+  const files = [];
+  for (const button of await page.locator(".ask-along > .ask-buttons button").all())
+    files.push(await save(button, folder));
+  expect(new Set(files.map(({ name }) => name)).size).toBe(files.length);
+  const command = (await page.textContent(".ask-along code"))!;
+  expectSameFigures(shown, await runOfferedCommand(command, folder));
+  expectSameAsCsv(shown, files.at(-2).text);
+  expect(await readReport(page, files.at(-1).path)).toEqual({ table: shown, text: expect.stringContaining(command) });
+  remove();
+  return files[0].text;
+}

@@ -5,7 +5,7 @@ import { addStyleSheet, button, make } from "./dom.ts";
 const POSITION = /^(.+?):(\d+):\d+:? /;
 
 /**
- * Lists the messages of the engine. The further lines of a message are answers to paste, and keep their layout.
+ * Lists the messages of the engine. The further lines of a message are answers to paste, or after an empty one, a whole file.
  * @param onLine makes each message's line a button
  */
 export function renderProblems(problems: readonly string[], onLine?: (line: number) => void): HTMLElement {
@@ -15,7 +15,8 @@ export function renderProblems(problems: readonly string[], onLine?: (line: numb
     const [start = "", file, line] = POSITION.exec(message) ?? [];
     const label = `${file}, line ${line}`;
     const position = line === undefined ? [] : [onLine ? button(label, () => onLine(Number(line))) : `${label}:`, " "];
-    const lines = answers.map((answer) => make("pre", {}, make("code", {}, answer.trim())));
+    const blocks = answers[0] === "" ? [answers.slice(1).join("\n")] : answers.map((answer) => answer.trim());
+    const lines = blocks.map((block) => make("pre", {}, make("code", {}, block)));
     return make("li", {}, ...position, message.slice(start.length), ...lines);
   });
   return make("ul", { class: "problems" }, ...items);

@@ -5,7 +5,6 @@
  */
 
 import { defineModel, describe, flag, quantity, type Values } from "../base/parameters.ts";
-import { setAndReturn } from "../base/set-and-return.ts";
 import { SettingError } from "../base/setting-error.ts";
 import { C_PER_MAH } from "../base/units.ts";
 import { solar } from "../solar/panel.ts";
@@ -143,7 +142,7 @@ function buildCell(
     const ageing = computeAgeing(sheet.capacityMah * C_PER_MAH, values);
     const byPeak = new Map<number, BatteryModel>();
     const atPeak = (peakA: number): BatteryModel =>
-      byPeak.get(peakA) ?? setAndReturn(byPeak, peakA, create(usableChargeC(sheet, { ...conditions, peakA })));
+      byPeak.getOrInsertComputed(peakA, () => create(usableChargeC(sheet, { ...conditions, peakA })));
     const create = (usableC: number): BatteryModel =>
       createLinearBattery(usableC || capacityC, ageing, worstCaseShare(sheet, conditions, usableC), {
         pulseA: sheet.pulse && sheet.pulse.currentMa / 1000,

@@ -2,7 +2,6 @@
 
 import { medianOf } from "../base/median.ts";
 import { defineModel, describe, quantity } from "../base/parameters.ts";
-import { setAndReturn } from "../base/set-and-return.ts";
 import type { QualityKind } from "../data/site/link-quality.ts";
 import type { MeshLink } from "../data/site/mesh.ts";
 import { parseMeshHeader, usableLinks } from "../data/site/mesh-table.ts";
@@ -96,13 +95,12 @@ class LinkQualities {
     { deviationDb, channel, levelDbm }: Partial<MeshLink> = {},
   ): void {
     const key = receiver * this.order + sender;
-    (this.values.get(key) ?? setAndReturn(this.values, key, [])).push(value);
-    const own = this.byChannel.get(channel) ?? setAndReturn(this.byChannel, channel, new Map());
-    (own.get(key) ?? setAndReturn(own, key, [])).push(value);
-    if (deviationDb !== undefined)
-      (this.deviationsDb.get(key) ?? setAndReturn(this.deviationsDb, key, [])).push(deviationDb);
+    this.values.getOrInsert(key, []).push(value);
+    const own = this.byChannel.getOrInsert(channel, new Map());
+    own.getOrInsert(key, []).push(value);
+    if (deviationDb !== undefined) this.deviationsDb.getOrInsert(key, []).push(deviationDb);
     if (levelDbm === undefined) return;
-    const levels = this.levelsDbm.get(channel) ?? setAndReturn(this.levelsDbm, channel, new Map());
+    const levels = this.levelsDbm.getOrInsert(channel, new Map());
     levels.set(sender * this.order + receiver, levelDbm);
   }
 

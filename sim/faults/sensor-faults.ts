@@ -3,7 +3,6 @@
  */
 
 import { deriveKey, deriveKeyFrom, normal, type RngKey, streamKey } from "../../models/base/random.ts";
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 import { TWO_POW_32 } from "../../models/base/units.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { faultsOfKind, type SensorFault, type WorldFault } from "./fault.ts";
@@ -40,7 +39,7 @@ export function applySensorFaults(
   const key = streamKey(seed, "faults");
   const faultsByNode = new Map<number, SensorFault[]>();
   for (const fault of sensorFaults)
-    for (const node of fault.nodes) (faultsByNode.get(node) ?? setAndReturn(faultsByNode, node, [])).push(fault);
+    for (const node of fault.nodes) (faultsByNode.get(node) ?? faultsByNode.getOrInsert(node, [])).push(fault);
   return nodes.map(({ name, sensor }, node) => {
     const nodeFaults = faultsByNode.get(node);
     if (nodeFaults === undefined || sensor === undefined) return { sensor };

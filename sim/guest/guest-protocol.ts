@@ -1,5 +1,4 @@
 /** Makes a protocol of a runtime for other people's code: Node.js programs or WebAssembly firmware. */
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 import { SettingError } from "../../models/base/setting-error.ts";
 import type { Host, PlainData, Protocol, ProtocolNode } from "../host.ts";
 import { framePayloadBytes } from "../net/fragment-count.ts";
@@ -48,8 +47,8 @@ export function guestProtocol(
     if (!(host instanceof VirtualHost))
       throw refusal("protocols", "real sockets", "the simulator, where guests run", "use run");
     const guests = (host.deps as World).guests as GuestWorld;
-    const runtime = runtimes.get(guests) ?? setAndReturn(runtimes, guests, begin());
-    const decoded = () => guests.decoded.get(host.node) ?? setAndReturn(guests.decoded, host.node, new Set());
+    const runtime = runtimes.get(guests) ?? runtimes.getOrInsert(guests, begin());
+    const decoded = () => guests.decoded.get(host.node) ?? guests.decoded.getOrInsert(host.node, new Set());
     const guestHost = new GuestHost(guests, host.node, createNodeCodec(workload, host, decoded));
     // After a crash there is nothing to keep, and a crash while the node is created must not be overwritten.
     const kept = state === undefined ? undefined : guests.nodes[host.node];

@@ -1,7 +1,6 @@
 /** The part of a world that outlives its guests' boots: RNG streams, storage, logs and crashes. */
 
 import { type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnostic.ts";
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 import { US_PER_S } from "../../models/base/units.ts";
 import type { ProtocolNode } from "../host.ts";
 import { deriveNodeKeys, NodeRng } from "../node/node-rng.ts";
@@ -79,7 +78,7 @@ export class GuestWorld implements GuestRecord {
     const place =
       this.crashes.size < CRASH_SITES_MAX || this.crashes.has(toLine(where)) ? toLine(where) : "other places";
     const first = { place, reason, node: spec.nodes[node].name, atS: kernel.nowUs / US_PER_S, times: 0 };
-    (this.crashes.get(place) ?? setAndReturn(this.crashes, place, first)).times++;
+    this.crashes.getOrInsert(place, first).times++;
     assertions?.report("crash", place, node, kernel.nowUs, () => `crashed: ${reason}`);
     this.log(node, `crashed: ${message}`);
     kernel.after(0, node, this.crashKind);

@@ -6,7 +6,6 @@
 
 import { arenaBytes } from "../../models/base/arena.ts";
 import { NO_BYTES } from "../../models/base/bytes.ts";
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 export class FrameBufferPool {
   private readonly freeByLength = new Map<number, Uint8Array[]>();
@@ -38,7 +37,7 @@ export class FrameBufferPool {
 
   private freeList(bytes: number): Uint8Array[] {
     if (this.cachedLength !== bytes) {
-      this.cachedList = this.freeByLength.get(bytes) ?? setAndReturn(this.freeByLength, bytes, []);
+      this.cachedList = this.freeByLength.get(bytes) ?? this.freeByLength.getOrInsert(bytes, []);
       this.cachedLength = bytes;
     }
     return this.cachedList;

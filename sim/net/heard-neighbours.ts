@@ -1,5 +1,4 @@
 /** Neighbour lists in a network with moving nodes, which hold only the senders that a node has received lately. */
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 /** Own choice: about the time in which a walker crosses the range of a low-power radio. */
 export const NEIGHBOUR_TIMEOUT_US = 100_000_000;
@@ -39,7 +38,7 @@ export class HeardNeighbours {
     for (let i = 0; i < this.logged; i++) {
       if (logUs[i] < oldestUs) continue;
       const receiver = logNodes[2 * i];
-      (heardUs.get(receiver) ?? setAndReturn(heardUs, receiver, new Map())).set(logNodes[2 * i + 1], logUs[i]);
+      (heardUs.get(receiver) ?? heardUs.getOrInsert(receiver, new Map())).set(logNodes[2 * i + 1], logUs[i]);
     }
     this.logged = 0;
   }

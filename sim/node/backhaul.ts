@@ -1,5 +1,4 @@
 /** The wired or cellular backhaul between gateways: lossless, with no energy cost to nodes. */
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { PlainData, ProtocolNode } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { Medium } from "../net/medium.ts";
@@ -65,5 +64,5 @@ export function gatewaysInRange(
     if (!reachesAny) medium.eachReceiver(node, (receiver) => receivers.push(receiver), true);
     return receivers.filter((receiver) => nodes[receiver].isGateway).sort((a, b) => a - b);
   };
-  return (node) => known.get(node) ?? setAndReturn(known, node, find(node));
+  return (node) => known.get(node) ?? known.getOrInsert(node, find(node));
 }

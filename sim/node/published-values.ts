@@ -4,7 +4,6 @@
  * reading; if there is none, it is late or a copy. After losses that the receiver cannot count, a constant value matches an earlier
  * reading until it changes.
  */
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 /** More than clients and broker buffer for one receiver. */
 const HISTORY_LENGTH = 2048;
@@ -25,7 +24,7 @@ export class PublishedValues {
   isAmbiguous = false;
 
   add(origin: string, timestampMs: number, value: number): void {
-    const entries = this.history.get(origin) ?? setAndReturn(this.history, origin, []);
+    const entries = this.history.get(origin) ?? this.history.getOrInsert(origin, []);
     entries.push({ timestampMs, value });
     if (entries.length === 2 * HISTORY_LENGTH) entries.splice(0, HISTORY_LENGTH);
   }
@@ -36,7 +35,7 @@ export class PublishedValues {
     const timestampMs = this.findTimestamp(origin, value, previousMs, lost);
     this.isAmbiguous ||= lost === undefined && timestampMs !== this.findTimestamp(origin, value, Infinity);
     if (timestampMs !== undefined)
-      (this.matchedMs.get(origin) ?? setAndReturn(this.matchedMs, origin, new Map())).set(receiver, timestampMs);
+      (this.matchedMs.get(origin) ?? this.matchedMs.getOrInsert(origin, new Map())).set(receiver, timestampMs);
     return timestampMs;
   }
 

@@ -5,7 +5,6 @@
  * woke the queue.
  */
 
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import { TO_ALL } from "../net/air/channel-types.ts";
 import { FRAME_OUTCOMES, type FrameOutcome } from "../net/frame-outcome.ts";
@@ -143,7 +142,7 @@ export class FrameTrace {
 
   private recordQueued(node: number, to: number, frame: Uint8Array, token: number): number {
     const row = this.add(node, this.queuedKind, this.trace.current, to, frame.length, 0);
-    const byNode = this.queued.get(frame) ?? setAndReturn(this.queued, frame, new Map());
+    const byNode = this.queued.get(frame) ?? this.queued.getOrInsert(frame, new Map());
     byNode.set(node, { row, ...this.next });
     this.trace.setLabel(row, this.next.label);
     if (token !== UNTRACKED_TOKEN) this.packetByToken.set(token, this.next.packet);

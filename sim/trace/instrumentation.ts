@@ -1,7 +1,6 @@
 /** Selects tracing and profiling once, when a `World` is built, so that plain runs have no overhead. */
 
 import { streamKey } from "../../models/base/random.ts";
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 import type { EventHandle, EventHandler } from "../kernel/event-records.ts";
 import { Kernel } from "../kernel/kernel.ts";
 import { ProfilingKernel } from "../kernel/profiling-kernel.ts";
@@ -84,7 +83,7 @@ class TracingKernel extends ProfilingKernel {
     const node = queue.nodeOf(slot);
     const row = trace.add(timeUs, node, kind, this.causes[slot], NOBODY, queue.aOf(slot), queue.bOf(slot));
     const name = this.names[slot];
-    if (name) trace.setLabel(row, this.labels.get(name) ?? setAndReturn(this.labels, name, { text: labelText(name) }));
+    if (name) trace.setLabel(row, this.labels.get(name) ?? this.labels.getOrInsert(name, { text: labelText(name) }));
     trace.current = row;
     trace.currentEvent = row;
     super.fire(slot);

@@ -1,6 +1,5 @@
 /** Names IP packets for a trace: the protocol's message, and the TCP, TLS or RPL exchange that it belongs to. */
 
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 import { DTLS, TLS } from "../../models/security/security-overhead.ts";
 import type { StreamId } from "../host.ts";
 import { rplMessageName } from "../net/rpl/rpl.ts";
@@ -63,8 +62,10 @@ export class PacketLabels {
     const key = `${node}/${id}`;
     let stream = this.streams.get(key);
     // A node that restarts uses its IDs again.
-    if (stream === undefined || ((segment.flags & FLAG.syn) !== 0 && segment.seq !== stream.last?.seq))
-      stream = setAndReturn(this.streams, key, { writes: [], isCut: false, last: undefined });
+    if (stream === undefined || ((segment.flags & FLAG.syn) !== 0 && segment.seq !== stream.last?.seq)) {
+      stream = { writes: [], isCut: false, last: undefined };
+      this.streams.set(key, stream);
+    }
     if (stream.last?.seq === segment.seq) stream.last.retransmissions++;
     else stream.last = { seq: segment.seq, name: takeContentName(stream, segment), retransmissions: 0 };
     const { name, retransmissions } = stream.last;

@@ -3,7 +3,6 @@
  * Rows take 38 bytes in columns, allocated in chunks. At the limit recording stops rather than wrapping, so every recorded row keeps
  * its cause; counts by kind continue. If recording starts late, rows with earlier causes have none.
  */
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 /** No cause, or a row that was not recorded. */
 export const NO_ROW = -1;
@@ -117,13 +116,13 @@ export class Trace {
     if (existing !== undefined) return existing;
     if (this.kinds.length === KINDS_MAX) throw new RangeError(`more than ${KINDS_MAX} kinds of row`);
     this.counts.push(0);
-    return setAndReturn(this.kindByName, key, this.kinds.push({ name, group }) - 1);
+    return this.kindByName.getOrInsert(key, this.kinds.push({ name, group }) - 1);
   }
 
   /** The index of a message, registered if new. */
   message(origin: string, timestampMs: number): number {
-    const known = this.messageNumbers.get(origin) ?? setAndReturn(this.messageNumbers, origin, new Map());
-    return known.get(timestampMs) ?? setAndReturn(known, timestampMs, this.messages.push({ origin, timestampMs }) - 1);
+    const known = this.messageNumbers.get(origin) ?? this.messageNumbers.getOrInsert(origin, new Map());
+    return known.get(timestampMs) ?? known.getOrInsert(timestampMs, this.messages.push({ origin, timestampMs }) - 1);
   }
 
   /** Appends a row and returns its index, or {@link NO_ROW} if it is not recorded. Times must not decrease. */

@@ -1,7 +1,6 @@
 /** Counts the runs of each arm that had each diagnostic, so that memory does not grow with the seeds. */
 
 import { type Diagnostic, type DiagnosticCode, definitionOf } from "../../models/base/diagnostics/diagnostic.ts";
-import { setAndReturn } from "../../models/base/set-and-return.ts";
 
 /** What `run --cell --seed` needs to repeat a run. */
 interface RunAddress {
@@ -59,8 +58,7 @@ export class DiagnosticTally {
     for (const [subject, alike] of Map.groupBy(counted, subjectOf))
       for (const [place, example] of alike.entries()) {
         const key = `${subject} ${place}`;
-        const known =
-          occurrences.get(key) ?? setAndReturn(occurrences, key, { example, seedIndex, run, runs: 0, isVaried: false });
+        const known = occurrences.getOrInsert(key, { example, seedIndex, run, runs: 0, isVaried: false });
         known.runs++;
         known.isVaried ||= example.text !== known.example.text;
         const lead = warmupOf(example) - warmupOf(known.example) || known.seedIndex - seedIndex;
@@ -75,6 +73,6 @@ export class DiagnosticTally {
 
   /** An arm's diagnostics. Those of different arms have the same key if they can be merged. */
   of(arm: string): Map<string, Occurrence> {
-    return this.#byArm.get(arm) ?? setAndReturn(this.#byArm, arm, new Map());
+    return this.#byArm.getOrInsert(arm, new Map());
   }
 }

@@ -19,7 +19,7 @@ const offsetOf = (unit: number): number => (unit >>> 10) << (unit & HAS_FAR_OFFS
 
 /** @param base64 the trie's size in bytes, the trie, and the replacements, each of which ends with a zero */
 export function characterMap(base64: string): (text: string) => string {
-  const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+  const bytes = Uint8Array.fromBase64(base64);
   const trie = new Uint32Array(bytes.buffer, 4, new DataView(bytes.buffer).getUint32(0, true) / 4);
   const replacements = bytes.subarray(trie.byteOffset + trie.byteLength);
   const encoder = new TextEncoder();

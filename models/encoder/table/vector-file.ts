@@ -1,6 +1,5 @@
 /** Reads a table of vectors: key columns, then the components. */
 import { BoundedCache } from "../../base/bounded-cache.ts";
-import { setAndReturn } from "../../base/set-and-return.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import { quoted, quotedList } from "../../data/table/name-text.ts";
 import { parseDecimal } from "../../data/table/number.ts";
@@ -56,7 +55,7 @@ export function cachedReader<Samples extends object, T>(
     const pieces = long?.(file);
     const content = pieces === undefined ? text!(file) : pieces.sha256;
     const compute = () => read(samples, pieces ?? [content!], source);
-    const cache = caches.get(samples) ?? setAndReturn(caches, samples, new BoundedCache<T>(CACHED_TABLES));
+    const cache = caches.getOrInsertComputed(samples, () => new BoundedCache<T>(CACHED_TABLES));
     return content === undefined ? compute() : cache.get(ignore ? JSON.stringify(ignore) + content : content, compute);
   };
 }

@@ -54,7 +54,7 @@ export function formatModelFile({ networks, ...header }: ModelFile): string {
       if (value instanceof Int32Array) return [...value];
       if (value instanceof Int8Array && format === "ternary") return formatTrits(value);
       if (!(value instanceof Int8Array || value instanceof Float32Array)) return value;
-      return btoa(Array.from(new Uint8Array(value.slice().buffer), (byte) => String.fromCharCode(byte)).join(""));
+      return new Uint8Array(value.slice().buffer).toBase64();
     };
     return `    "${name}": ${JSON.stringify({ reads, format, layers }, pack)}`;
   });
@@ -191,9 +191,9 @@ function readNetwork(
 function readBase64(value: unknown, part: string, bytes: number): ArrayBuffer {
   const isBase64 =
     typeof value === "string" && value.length === 4 * Math.ceil(bytes / 3) && /^[A-Za-z0-9+/]*={0,2}$/.test(value);
-  const binary = isBase64 ? atob(value) : "";
-  check(binary.length === bytes, part);
-  return Uint8Array.from(binary, (character) => character.charCodeAt(0)).buffer;
+  const decoded = Uint8Array.fromBase64(isBase64 ? value : "");
+  check(decoded.length === bytes, part);
+  return decoded.buffer;
 }
 
 function readFloats(value: unknown, part: string, count: number): Float32Array {

@@ -3,7 +3,6 @@
 import { BoundedCache } from "../../base/bounded-cache.ts";
 import type { Encoder } from "../../base/encoder.ts";
 import { defineModel } from "../../base/parameters.ts";
-import { setAndReturn } from "../../base/set-and-return.ts";
 import { SettingError } from "../../base/setting-error.ts";
 import type { SignalWindows } from "../../base/signal-windows.ts";
 import type { EncoderContext } from "../encoder-model.ts";
@@ -95,7 +94,7 @@ export function loadTrainedEncoder(
   if (differences.length > 0) throw refusal(`was trained with ${differences.join("; ")}`, undefined, first);
   // One file serves tables that differ in their cost, or in the held-out groups.
   const source = table?.vectors ?? entry.file;
-  const models = entry.models.get(source) ?? setAndReturn(entry.models, source, new BoundedCache(CACHED_MODELS));
+  const models = entry.models.getOrInsertComputed(source, () => new BoundedCache(CACHED_MODELS));
   const cost = JSON.stringify(table?.work ?? null);
   return models.get(cost, () => new TrainedModel(entry.file, signal, table)).encoder(0, false);
 }

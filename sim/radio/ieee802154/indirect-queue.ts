@@ -5,7 +5,6 @@
  * the leaf times out, the parent drops all its frames.
  */
 
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { SendOutcome } from "../../host.ts";
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
@@ -63,8 +62,7 @@ export class IndirectQueue {
   /** Buffers a frame until the leaf polls. Each leaf has its own quota, as CSL leaves do. */
   enqueue(parent: number, leaf: number, frame: Uint8Array, token: number): void {
     const { queue, listener } = this.parts;
-    const buffer =
-      this.queues.get(leaf) ?? setAndReturn(this.queues, leaf, { parent, waiting: [], sending: undefined });
+    const buffer = this.queues.get(leaf) ?? this.queues.getOrInsert(leaf, { parent, waiting: [], sending: undefined });
     if (buffer.waiting.length >= queue.capacity[parent]) {
       listener.outcomeAt(parent, parent, "queue-full");
       listener.sendEnded(parent, token, "dropped");

@@ -4,7 +4,6 @@
  */
 
 import { isSameBytes } from "../../../models/base/bytes.ts";
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { DEFAULT_DELAYS_US, type ReceiveDelays } from "../../lorawan/receive-delays.ts";
 import type { ReceiveWindows } from "./receive-windows.ts";
@@ -187,7 +186,7 @@ export class DownlinkScheduler {
   }
 
   private queueFor(gateway: number, device: number): DownlinkQueue {
-    const byGateway = this.queues.get(device) ?? setAndReturn(this.queues, device, new Map());
+    const byGateway = this.queues.get(device) ?? this.queues.getOrInsert(device, new Map());
     let queue = byGateway.get(gateway);
     if (queue === undefined) {
       const noUplink = {

@@ -1,7 +1,6 @@
 /** LoRa connectivity and link quality without interference, averaged over any fades. */
 
 import { toDecibel } from "../../../models/base/maths.ts";
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Fading } from "../../../models/channel/fading.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
 import { MIN_WEAK_PRR, type Reachability, withStrength } from "../../net/reachability.ts";
@@ -56,7 +55,7 @@ const averages = new WeakMap<Fading, ReturnType<Fading["average"]>>();
 function meanSuccess(fading: Fading): ReturnType<Fading["average"]> {
   const { least } = SPREADING_FACTORS;
   const curve = (aboveDb: number) => successProbability(aboveDb + demodulationThresholdDb(least), least);
-  return averages.get(fading) ?? setAndReturn(averages, fading, fading.average(curve));
+  return averages.get(fading) ?? averages.getOrInsert(fading, fading.average(curve));
 }
 
 /**

@@ -4,7 +4,6 @@
  */
 
 import { medianOf } from "../../../models/base/median.ts";
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
 import { bisectFirst } from "../../run/statistics/bisect.ts";
@@ -176,14 +175,7 @@ export function fitShared(links: readonly (readonly FrameTotals[])[], hasLosses:
   const known = new Map<string, number[]>();
   const costsAt = (point: readonly number[]) => {
     const key = point.map((value) => value.toFixed(9)).join();
-    return (
-      known.get(key) ??
-      setAndReturn(
-        known,
-        key,
-        sample.map(([link]) => fitLink(link, sharedAt(point)).cost),
-      )
-    );
+    return known.getOrInsertComputed(key, () => sample.map(([link]) => fitLink(link, sharedAt(point)).cost));
   };
   const costOf = (point: readonly number[]) =>
     sumOf(costsAt(point).map((cost, i) => sample[i].length * cost)) + (point[0] / OFFSET_PRIOR_DB) ** 2 / 2;

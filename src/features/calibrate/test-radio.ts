@@ -1,5 +1,4 @@
 /** The radios that made the measurements, as the simulator models them. */
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { freeSpaceLossDb } from "../../../models/channel/path-loss.ts";
 import type { PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
 import type { RadioRows } from "../../../sim/net/air/power-rows.ts";
@@ -72,7 +71,7 @@ export function createTestSite(measurements: Measurements, set: readonly string[
   };
   const radioOf = (sample: LinkSample) => {
     const key = `${sample.spreadingFactor} ${sample.bandwidthHz} ${sample.txPowerDbm}`;
-    return radios.get(key) ?? setAndReturn(radios, key, createRadio(sample));
+    return radios.getOrInsertComputed(key, () => createRadio(sample));
   };
   return { measurements, radioOf };
 }

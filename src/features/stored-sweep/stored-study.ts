@@ -38,7 +38,7 @@ export async function withStoredSweep<T>(
   folder: string,
   read: (store: SweepStore, header: StudyHeader) => T | Promise<T>,
 ): Promise<T> {
-  const store = await openResults(folder);
+  using store = await openResults(folder);
   try {
     const header = loadStudyHeader(store);
     if (header === undefined) throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
@@ -46,8 +46,6 @@ export async function withStoredSweep<T>(
     return await read(store, header);
   } catch (error) {
     throw translateCorruptionError(error, store.path);
-  } finally {
-    store.close();
   }
 }
 
@@ -113,10 +111,6 @@ export function scenarioCandidates(folder: string, { command }: Pick<Study, "com
 
 /** Finds a scenario path from which the study's original input files resolve unchanged. */
 export async function locateOriginalScenario(folder: string, study: Pick<Study, "command">) {
-  const store = await openResults(folder);
-  try {
-    return scenarioCandidates(folder, study).find((file) => new InputFiles(file).compareWith(store) === "same");
-  } finally {
-    store.close();
-  }
+  using store = await openResults(folder);
+  return scenarioCandidates(folder, study).find((file) => new InputFiles(file).compareWith(store) === "same");
 }

@@ -76,12 +76,8 @@ export async function mergeSearchShards(out: string, folders: readonly string[])
     return undefined;
   const searches = folders.map((folder) => join(folder, SEARCH_FOLDER));
   const { differences } = await mergeShards(join(out, SEARCH_FOLDER), searches);
-  const store = await openResults(join(out, SEARCH_FOLDER));
-  try {
-    return { differences, command: loadStudyHeader(store)!.command };
-  } finally {
-    store.close();
-  }
+  using store = await openResults(join(out, SEARCH_FOLDER));
+  return { differences, command: loadStudyHeader(store)!.command };
 }
 
 async function openShard(folder: string): Promise<ShardFolder> {

@@ -1,7 +1,6 @@
 /** Compares the texts that subscribers identified with those that were sent. */
 
 import { haveSameWords } from "../../../models/base/same-words.ts";
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { TextTable } from "../../../models/base/text-table.ts";
 import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -60,7 +59,7 @@ export function scoreUnderstanding(
   for (const [node, { sensor }] of nodes.entries()) {
     if (sensor?.texts === undefined) continue;
     const encoder = encoderOfNode[node] ?? 0;
-    const score = byEncoder.get(encoder) ?? setAndReturn(byEncoder, encoder, { encoder, delivered: 0, misread: 0 });
+    const score = byEncoder.get(encoder) ?? byEncoder.getOrInsert(encoder, { encoder, delivered: 0, misread: 0 });
     for (const slot of subscribedSlots(record.evaluated, node)) {
       const updates = record.updates(slot, node);
       for (let i = 0; i < updates.length; i++) {
@@ -75,7 +74,7 @@ export function scoreUnderstanding(
         totals.misread++;
         score.misread++;
         const key = `${sent} ${readAs}`;
-        (byPair.get(key) ?? setAndReturn(byPair, key, { sent, readAs, count: 0 })).count++;
+        (byPair.get(key) ?? byPair.getOrInsert(key, { sent, readAs, count: 0 })).count++;
         const subject = sensor.subjects?.at(ordinal) ?? 0;
         totals.changesMeaning ||= !(
           sensor.subjects?.isAbout(readAs, subject, sent) ?? haveSameWords(texts, readAs, sent)

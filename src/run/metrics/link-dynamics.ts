@@ -1,6 +1,5 @@
 /** Surveys how the links of moving nodes change. It uses rows of its own, so traffic and faults play no part. */
 import { streamKey, uniform } from "../../../models/base/random.ts";
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { US_PER_MIN } from "../../../models/base/units.ts";
 import type { Movement, Waypoint } from "../../../models/mobility/track.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
@@ -25,7 +24,7 @@ const surveys = { mesh: new WeakMap<object, LinkDynamics | null>(), star: new We
 /** Surveys the time after the warm-up; `null` if no node moves. */
 export function surveyLinks(spec: WorldSpec): LinkDynamics | null {
   const known = surveys[spec.usesAccessPoints ? "star" : "mesh"];
-  return known.get(spec.medium) ?? setAndReturn(known, spec.medium, survey(spec));
+  return known.getOrInsertComputed(spec.medium, () => survey(spec));
 }
 
 function survey(spec: WorldSpec): LinkDynamics | null {

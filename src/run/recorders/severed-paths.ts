@@ -1,5 +1,4 @@
 /** Finds the routes and paths that are broken, which a node with nothing to send would not reveal. */
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { faultsOfKind, type WorldFault } from "../../../sim/faults/fault.ts";
 import { affectsLink, NO_CHANNEL, nodeRoles } from "../../../sim/net/loss-faults.ts";
 import type { World } from "../../../sim/world.ts";
@@ -51,5 +50,5 @@ export function createSplitTest(world: World, faults: readonly WorldFault[]): Pa
     }
     return Uint8Array.from(nodes, (_, node) => Number(reached.has(node)));
   };
-  return (from, to) => (known.get(to) ?? setAndReturn(known, to, markSources(to)))[from] === 0;
+  return (from, to) => (known.get(to) ?? known.getOrInsert(to, markSources(to)))[from] === 0;
 }

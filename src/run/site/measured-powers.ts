@@ -3,7 +3,6 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { fromDecibel, toDecibel } from "../../../models/base/maths.ts";
 import { formatShare } from "../../../models/base/number-format.ts";
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import type { Fading } from "../../../models/channel/fading.ts";
 import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import type { PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
@@ -76,7 +75,7 @@ export function withMeasuredChannels(
     const built = new Map<number, RadioRows>();
     const build = (channel: number, qualities = measured.byChannel!.get(channel)) =>
       qualities ? rowsOfGraph({ ...graph!, measured: { ...measured, qualities, channel } })(radios) : rows;
-    const measuredOn = (channel: number) => built.get(channel) ?? setAndReturn(built, channel, build(channel));
+    const measuredOn = (channel: number) => built.getOrInsertComputed(channel, () => build(channel));
     return { ...rows, measuredOn };
   };
 }

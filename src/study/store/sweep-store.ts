@@ -120,6 +120,10 @@ export class SweepStore implements StoreConnection {
     this.db.close();
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   /** Reads a metadata value. */
   getMeta(name: string): string | undefined {
     const row = this.statement("SELECT value FROM about WHERE name = ?").get(name);

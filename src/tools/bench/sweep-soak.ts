@@ -114,26 +114,20 @@ class Sweeping {
 
 /** Counts a folder's results, checking that the store is intact and has no duplicates. */
 async function countIn(out: string): Promise<number> {
-  const store = await openResults(out);
-  try {
-    const [check] = store.statement("PRAGMA integrity_check").all();
-    if (check.integrity_check !== "ok") throw new Error(`the store is damaged: ${JSON.stringify(check)}`);
-    const counts = store.statement(
-      `SELECT count(*) n, count(DISTINCT code || ' ' || seed || ' ' || arm) keys FROM results`,
-    );
-    const { n, keys } = counts.get()!;
-    if (n !== keys) throw new Error("a result is there twice");
-    return Number(n);
-  } finally {
-    store.close();
-  }
+  using store = await openResults(out);
+  const [check] = store.statement("PRAGMA integrity_check").all();
+  if (check.integrity_check !== "ok") throw new Error(`the store is damaged: ${JSON.stringify(check)}`);
+  const counts = store.statement(
+    `SELECT count(*) n, count(DISTINCT code || ' ' || seed || ' ' || arm) keys FROM results`,
+  );
+  const { n, keys } = counts.get()!;
+  if (n !== keys) throw new Error("a result is there twice");
+  return Number(n);
 }
 
 async function listIn(out: string): Promise<string> {
-  const store = await openResults(out);
-  const text = [...exportCsv(listResults(store))].join("");
-  store.close();
-  return text;
+  using store = await openResults(out);
+  return [...exportCsv(listResults(store))].join("");
 }
 
 let kills = 0;

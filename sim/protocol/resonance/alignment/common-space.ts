@@ -1,6 +1,5 @@
 /** The spaces that events are sent in, where nodes align with their neighbours, and what a kind of encoder must offer for that. */
 import type { Codeword, Encoder } from "../../../../models/base/encoder.ts";
-import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host, Work } from "../../../host.ts";
 import { type DecodedState, SharedSpaceCodec } from "../state-codec.ts";
 import { spaceHash32 } from "../v-frames/space-hash.ts";
@@ -129,7 +128,7 @@ export class CommonSpace {
     const local = this.#encoders.localSpace(node, generation);
     if (cache.has(local)) return cache.get(local);
     this.#solutions.set(received, cache);
-    return setAndReturn(cache, local, this.#encoders.solve(node, generation, this, received.bytes));
+    return cache.getOrInsert(local, this.#encoders.solve(node, generation, this, received.bytes));
   }
 }
 
@@ -149,6 +148,6 @@ export class CommonSpaces {
   /** @param id by default, the gateways' space */
   get(id?: SpaceId): CommonSpace {
     const key = id === undefined ? "" : spaceKey(id);
-    return this.#spaces.get(key) ?? setAndReturn(this.#spaces, key, new CommonSpace(this.settings, id));
+    return this.#spaces.get(key) ?? this.#spaces.getOrInsert(key, new CommonSpace(this.settings, id));
   }
 }

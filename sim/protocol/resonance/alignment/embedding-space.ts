@@ -6,7 +6,6 @@
 import type { Encoder } from "../../../../models/base/encoder.ts";
 import { hashName } from "../../../../models/base/name-index.ts";
 import { deriveKey, normals, type RngKey } from "../../../../models/base/random.ts";
-import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { spaceHash32 } from "../v-frames/space-hash.ts";
 import { identity, multiply } from "./linear-algebra.ts";
 import { randomRotation, randomSignedPermutation, rotateVector, rotateVectorBack } from "./rotation.ts";
@@ -57,7 +56,7 @@ export class NodeEmbeddingSpaces {
     if (known !== undefined) return known;
     const { encoders } = this.settings;
     const spaceId = encoders === undefined ? `sensor/${node}` : `encoder/${encoderIndex(node, encoders)}`;
-    return setAndReturn(byNode, node, this.#getOrCreate(spaceId, `${spaceId}/${generation}`));
+    return byNode.getOrInsert(node, this.#getOrCreate(spaceId, `${spaceId}/${generation}`));
   }
 
   /** The first `count` anchors before any rotation, equal for all nodes. */
@@ -69,7 +68,7 @@ export class NodeEmbeddingSpaces {
   }
 
   #getOrCreate(spaceId: string, name: string): NodeEmbeddingSpace {
-    return this.#spaces.get(name) ?? setAndReturn(this.#spaces, name, new NodeEmbeddingSpace(this, spaceId, name));
+    return this.#spaces.get(name) ?? this.#spaces.getOrInsert(name, new NodeEmbeddingSpace(this, spaceId, name));
   }
 }
 

@@ -5,7 +5,6 @@
  */
 
 import { xxh3Hex } from "../../../../models/base/hashes.ts";
-import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host } from "../../../host.ts";
 import { TIMER } from "../../framework/timers.ts";
 import { admitFrame } from "../handshake/agreement.ts";
@@ -282,7 +281,7 @@ export class GatewaySessions {
     const existing = this.#sessions.get(name);
     if (existing !== undefined) {
       this.#sessions.delete(name);
-      return setAndReturn(this.#sessions, name, existing);
+      return this.#sessions.getOrInsert(name, existing);
     }
     if (this.#sessions.size >= SESSIONS_MAX) {
       const sessions = [...this.#sessions];
@@ -300,7 +299,7 @@ export class GatewaySessions {
       random: () => this.#host.random(),
       send: (document: JsonObject) => this.#sendControl(name, document),
     };
-    return setAndReturn(this.#sessions, name, new GatewaySession(this.#network, port, state));
+    return this.#sessions.getOrInsert(name, new GatewaySession(this.#network, port, state));
   }
 
   #onControl(name: string, session: GatewaySession, control: ReturnType<typeof readControl>): void {

@@ -1,6 +1,5 @@
 /** State codec of the unaligned control: nodes have rotations of one encoder, and read each other's vectors as their own. */
 import type { Codeword } from "../../../../models/base/encoder.ts";
-import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import type { Host } from "../../../host.ts";
 import { decodeVector, type StateCodec } from "../state-codec.ts";
 import { type Packing, VectorError } from "../vector/packing.ts";
@@ -37,6 +36,6 @@ export function unalignedCodecs(
   };
   return ({ name, isGateway }) => {
     const own = isGateway ? spaces.gatewaySpace() : spaces.sensorSpace(name, 0);
-    return codecs.get(own) ?? setAndReturn(codecs, own, codecOf(own));
+    return codecs.get(own) ?? codecs.getOrInsert(own, codecOf(own));
   };
 }

@@ -4,7 +4,6 @@
  * for the link layer's timestamp. The sender's clock (u32, µs) and its correction (i16) may precede those.
  */
 import { catchExpected } from "../../../../models/base/codec-errors.ts";
-import { setAndReturn } from "../../../../models/base/set-and-return.ts";
 import { DecodeCache } from "../../framework/decode-cache.ts";
 import { encodeOnStream, isAnchorExchange, peekStreamId, STREAM } from "../stream-ids.ts";
 import { decodeFrame } from "../v-frames/decode.ts";
@@ -137,6 +136,6 @@ export class BeaconCodecs {
   readonly #byPeriod = new Map<number, BeaconCodec>();
 
   of(periodUs: number): BeaconCodec {
-    return this.#byPeriod.get(periodUs) ?? setAndReturn(this.#byPeriod, periodUs, new BeaconCodec(periodUs));
+    return this.#byPeriod.get(periodUs) ?? this.#byPeriod.getOrInsert(periodUs, new BeaconCodec(periodUs));
   }
 }

@@ -22,7 +22,7 @@ const DEFAULT_UNIT = 1;
 export function durationUnitsNs(base64: string | undefined, columnCount: number): readonly (bigint | undefined)[] {
   if (!base64) return [];
   try {
-    const view = new DataView(Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)).buffer);
+    const view = new DataView(Uint8Array.fromBase64(base64).buffer);
     /** The position of a table's field; -1, which cannot be read, if it is absent. */
     const find = (table: number, slot: number): number => {
       const vtable = table - view.getInt32(table, true);

@@ -12,3 +12,13 @@ it("times that the fuzzer once found are handled correctly", () => {
   // Berlin's local mean time, before time zones.
   expect(offsetsAround(1800)).toEqual(["+00:53"]);
 });
+
+it("a zone's clock changes are listed to the second, and an ambiguous abbreviation is no zone", () => {
+  const offsetsOf = (zone: string) => offsetsBetween(zone, Date.UTC(2024, 0) * 1000, Date.UTC(2025, 0) * 1000);
+  expect(offsetsOf("Europe/London")).toEqual([
+    "+00:00",
+    "+01:00 from 2024-03-31T01:00:00Z",
+    "+00:00 from 2024-10-27T01:00:00Z",
+  ]);
+  expect(() => offsetsOf("BST")).toThrow(/BST/);
+});

@@ -102,18 +102,14 @@ async function writeFrom(
   startBytes: number,
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): Promise<void> {
-  const handle = await open(path, constants.O_WRONLY | constants.O_CREAT);
-  try {
-    let position = startBytes;
-    for await (const chunk of chunks) {
-      for (let done = 0; done < chunk.length;)
-        done += (await handle.write(chunk, done, chunk.length - done, position + done)).bytesWritten;
-      position += chunk.length;
-    }
-    await handle.sync();
-  } finally {
-    await handle.close();
+  await using handle = await open(path, constants.O_WRONLY | constants.O_CREAT);
+  let position = startBytes;
+  for await (const chunk of chunks) {
+    for (let done = 0; done < chunk.length;)
+      done += (await handle.write(chunk, done, chunk.length - done, position + done)).bytesWritten;
+    position += chunk.length;
   }
+  await handle.sync();
 }
 
 async function hasHash(path: string, file: HubFile): Promise<boolean> {

@@ -1,5 +1,4 @@
 /** The one instance that runs an image on all its nodes. Each has a region of the memory, or else its RAM is copied in before it runs. */
-import { setAndReturn } from "../../../../../models/base/set-and-return.ts";
 import type { PhyFrame } from "../../../../../sim/phy.ts";
 import { NULL_BYTES, PAGE_BYTES } from "./instrument.ts";
 
@@ -132,7 +131,7 @@ export class Core {
   admit(address: number, from = this.atReset): Owner {
     const { regions, regionBytes } = this;
     if (regionBytes === 0) return { state: copyState(from), region: this.region };
-    const region = regions.get(address) ?? setAndReturn(regions, address, this.regionAt(regions.size * regionBytes));
+    const region = regions.getOrInsertComputed(address, () => this.regionAt(regions.size * regionBytes));
     region.ram.set(from.ram);
     return { state: copyState(from, region.ram), region };
   }

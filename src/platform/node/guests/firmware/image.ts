@@ -1,5 +1,4 @@
 /** Checks and compiles firmware, and makes the instances that run it. */
-import { setAndReturn } from "../../../../../models/base/set-and-return.ts";
 import type { InvalidValue } from "../../../../scenario/value-error.ts";
 import { BOARD } from "./board.ts";
 import type { Exports } from "./core.ts";
@@ -53,5 +52,5 @@ export function compileFirmware(bytes: Uint8Array): Image {
     const board = Object.fromEntries(imports.map(({ name }) => [name, bind(BOARD[name])]));
     return new WebAssembly.Instance(module, Object.fromEntries(imports.map((entry) => [entry.module, board]))).exports;
   };
-  return setAndReturn(images, bytes, Object.assign(instantiate, { imports: names }));
+  return images.getOrInsert(bytes, Object.assign(instantiate, { imports: names }));
 }

@@ -1,6 +1,5 @@
 /** The globals of a realm: virtual clocks, seeded randomness, and nothing that depends on the machine. */
 import { cos, exp, ln, log10, pow, sin } from "../../../../../models/base/maths.ts";
-import { setAndReturn } from "../../../../../models/base/set-and-return.ts";
 import { US_PER_MS } from "../../../../../models/base/units.ts";
 import { type Callback, current, host, timers } from "./process.ts";
 import type { Realm } from "./realm.ts";
@@ -109,8 +108,7 @@ function abortAfter(ms: number): AbortSignal {
 
 /** Node's `Event` on virtual time. The events that Node creates itself, such as `abort`, are stamped when first read. */
 function createEvent(): typeof Event {
-  const stampMs = (event: Event) =>
-    timeStampsMs.get(event) ?? setAndReturn(timeStampsMs, event, uptimeUs() / US_PER_MS);
+  const stampMs = (event: Event) => timeStampsMs.getOrInsertComputed(event, () => uptimeUs() / US_PER_MS);
   Object.defineProperty(Event.prototype, "timeStamp", {
     get() {
       return current === undefined ? realTimeStamp.call(this) : stampMs(this);

@@ -21,7 +21,7 @@ export const SIMULATED_MODULES: readonly string[] =
 const STATELESS_FILE = /^(.*[/\\]node_modules[/\\](mqtt-packet|readable-stream))([/\\].*\.js)$/;
 
 /** The file of mqtt-packet that fills that table, unless its own switch says otherwise. The bytes are the same either way. */
-const PACKET_WRITER = /^mqtt-packet[/\\]writeToStream\.js$/;
+const PACKET_WRITER = "writeToStream.js";
 
 /**
  * Changes a file of a stateless package, so that its caches do not cost each node memory; `undefined` if it needs no change. A CommonJS
@@ -32,6 +32,6 @@ export function shareModule(path: string, code: string): string | undefined {
   if (folder === undefined) return undefined;
   const { version, type } = JSON.parse(readFileSync(`${folder}/package.json`, "utf8"));
   // Imports and exports cannot stand in a function.
-  if (type === "module") return PACKET_WRITER.test(name + file) ? `${code}\ngenerate.cacheNumbers = false;` : undefined;
+  if (type === "module") return file.slice(1) === PACKET_WRITER ? `${code}\ngenerate.cacheNumbers = false;` : undefined;
   return `__shared(${JSON.stringify(`${name}@${version}${file.replaceAll("\\", "/")}`)}, module, () => {${code}\n});`;
 }

@@ -3,8 +3,8 @@
  * `sim` is the simulator's API. `lines` is what node-1 logged, and `logs` what each node logged.
  */
 import { createRequire } from "node:module";
-import { join } from "node:path";
 import { setImmediate as realLoop } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
 import { describe, expect, it, vi } from "vitest";
 import { programOf, readGuest } from "../../../../../src/platform/node/guests/guest-code.ts";
 import { SIMULATED_MODULES, shareModule } from "../../../../../src/platform/node/guests/program/bundle-format.ts";
@@ -279,7 +279,7 @@ it("the timestamps of samples advance when the clock is set back, unlike Date.no
 });
 
 it("a node does not build mqtt-packet's table of 65,536 buffers, and writes the same bytes", () => {
-  const { code } = programOf(readGuest(join(import.meta.dirname, "packet-probe.mjs"), "program").text);
+  const { code } = programOf(readGuest(fileURLToPath(new URL("./packet-probe.mjs", import.meta.url)), "program").text);
   expect(runCode(`await (async function () {${code}\n})()`).lines).toEqual(["40020102 false"]);
 });
 

@@ -30,7 +30,6 @@ export const QUALITIES = {
 };
 /** Traffic is a notable gain or price from this factor on. Our choice. */
 const TRAFFIC_FACTOR = 2;
-const PRICES_MAX = 2;
 
 type Quality = keyof typeof QUALITIES;
 export type Aspect = "saved" | "messages" | "bytes" | "energy" | "current" | "lifetime" | Quality;
@@ -194,18 +193,17 @@ export function findClaim(
   const others = views[subject].filter(
     (contrast) => contrast !== main && !(isOfTexts && contrast.aspect === "messages"),
   );
-  // Fewer messages are worth naming only where they gain nothing else, and then never without more bytes.
-  const gain = pick(others, "pdr", "missed", "error", "accuracy", "bytes", "latency", "messages").find(
+  const isGain = ({ outcome, isUncertain }: Contrast): boolean => outcome === "better" && !isUncertain;
+  const qualities = pick(others, "pdr", "missed", "error", "accuracy", "latency");
+  // Less traffic is worth naming only where it gains nothing else, and fewer messages never without more bytes.
+  const traffic = pick(others, "bytes", "messages").find(
     (contrast) =>
-      contrast.outcome === "better" &&
-      !contrast.isUncertain &&
-      (isOfTexts || isLarge(contrast)) &&
+      isGain(contrast) &&
+      (isOfTexts || (isLarge(contrast) && !qualities.some(isGain))) &&
       (contrast.aspect !== "messages" || main.outcome === "alike"),
   );
-  const prices = pick(others, "pdr", "missed", "error", "accuracy", "latency", "bytes")
-    .filter(
-      (contrast) => contrast.outcome === "worse" && (isOfTexts || isLarge(contrast) || gain?.aspect === "messages"),
-    )
-    .slice(0, PRICES_MAX);
-  return { subject, main, gains: gain && prices.length < PRICES_MAX ? [gain] : [], prices };
+  const prices = [...qualities, ...pick(others, "bytes")].filter(
+    (contrast) => contrast.outcome === "worse" && (isOfTexts || isLarge(contrast) || traffic?.aspect === "messages"),
+  );
+  return { subject, main, gains: [...qualities.filter(isGain), ...(traffic ? [traffic] : [])], prices };
 }

@@ -1,9 +1,11 @@
 /** Words what the extra bytes of a pair's costlier side are for. */
 
-import type { BytePurpose } from "../../run/base/metric-types.ts";
+import type { ExtraPurpose } from "../../study/versus/extra-bytes.ts";
 import type { VersusPair } from "../../study/versus/versus.ts";
 
-const NOUNS: { readonly [purpose in BytePurpose]: string } = {
+const NOUNS: { readonly [purpose in ExtraPurpose]: string } = {
+  messages: "its further messages",
+  flood: "the copies that its flood forwards",
   payloads: "payloads",
   headers: "the headers and link acknowledgements of messages",
   copies: "copies for receivers that may not be listening",
@@ -27,12 +29,15 @@ function listNouns(nouns: readonly string[]): string {
  * @param names those of the two sides
  * @param standsAlone whether it must name the other side, since no sentence on the pair precedes it
  */
-export function extraBytesText({ extraBytes }: VersusPair, names: readonly string[], standsAlone = false): string {
+export function extraBytesText(pair: VersusPair, names: readonly string[], standsAlone = false): string {
+  const { extraBytes, sides } = pair;
   if (extraBytes === undefined) return "";
   const { side, parts, hopLimit } = extraBytes;
   const rival = standsAlone ? ` over ${names[1 - side]}` : "";
+  const nounOf = (purpose: ExtraPurpose): string =>
+    purpose === "routing" && sides[side].footing.routing === "rpl" ? "RPL's control traffic" : NOUNS[purpose];
   const cause = hopLimit
     ? `floods over ${hopLimit.ttl} hops (ttl), where ${hopLimit.needed} would do`
-    : listNouns(parts.map(({ purpose }) => NOUNS[purpose]));
+    : listNouns(parts.map(({ purpose }) => nounOf(purpose)));
   return `${names[side]}'s extra bytes${rival} are chiefly ${cause}.`;
 }

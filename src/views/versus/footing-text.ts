@@ -4,7 +4,7 @@ import { formatShare } from "../../../models/base/number-format.ts";
 import { capital, joinList } from "../../../models/base/text-format.ts";
 import { profileOf, protocolFamily, usesTcp } from "../../study/candidates.ts";
 import { type Arm, completedRuns, type Study } from "../../study/study.ts";
-import { type ArmFooting, footingOf } from "../../study/versus/footing.ts";
+import { type ArmFooting, type FootingAspect, footingOf } from "../../study/versus/footing.ts";
 import { hasFilter } from "../../study/versus/pairs.ts";
 import { filterText, hasSamples } from "../summary/filters.ts";
 
@@ -32,7 +32,7 @@ const WORDS: { readonly [word: string]: string | undefined } = {
 };
 
 /** One field of a footing, as the object of "uses". */
-export function footingText(footing: ArmFooting, key: keyof ArmFooting): string {
+export function footingText(footing: ArmFooting, key: FootingAspect): string {
   const value = footing[key]!;
   if (value === "access-point" && footing.listening === "deep-sleep")
     return `${WORDS[value]} (rejoined after each sleep)`;

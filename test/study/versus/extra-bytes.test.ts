@@ -28,16 +28,29 @@ describe("the extra bytes of made-up arms", () => {
 
   it("explain a shorter life only of the side that has them", () => {
     const more = sending({ payloads: 800, headers: 500 });
-    expect(pairOf({ ...more, days: 80 }).extraBytes).toMatchObject({ side: 1 });
-    expect(pairOf({ ...more, days: 120 }).extraBytes).toBeUndefined();
-    expect(pairOf(more).extraBytes).toBeUndefined();
+    const bytesAt = (traffic) => {
+      const drawing = (currentA) => ({ days: 100 / currentA, footing: { currentsA: { traffic: currentA } } });
+      return pairOf({ ...more, ...drawing(traffic) }, { ...LEAN, ...drawing(1) }).extraBytes;
+    };
+    expect([1.2, 0.8, 1].map((traffic) => bytesAt(traffic)?.side)).toEqual([1, undefined, undefined]);
   });
 
-  it("are absent with equal bytes, with an objection, against plain MQTT, and in older results", () => {
+  it("are further messages or forwards where those, and not their size, make the difference", () => {
+    const tenfold = sending({ payloads: 5000, headers: 5000 });
+    const lean = { ...LEAN, transmissions: 10 };
+    const flood = { ...tenfold, transmissions: 10, forwards: 90, footing: { routing: { broadcast: 1 } } };
+    expect(pairOf({ ...tenfold, transmissions: 100 }, lean).extraBytes.parts).toEqual([
+      { purpose: "messages", bytes: 9000 },
+    ]);
+    expect(pairOf(lean, flood).extraBytes.parts).toEqual([{ purpose: "flood", bytes: 9000 }]);
+    expect(pairOf({ ...lean, routeHops: { mean: 10 } }, flood).extraBytes.parts[0].purpose).toBe("payloads");
+  });
+
+  it("are absent with equal bytes, with an objection, for plain MQTT's further messages, and in older results", () => {
     const pairs = [
       pairOf({ ...LEAN, days: 50 }),
       pairOf({ ...HEAVY, pdr: 0.1 }),
-      pairOf(HEAVY, LEAN, { kind: "mqtt" }),
+      pairOf({ ...sending({ payloads: 9000 }), transmissions: 90 }, { ...LEAN, transmissions: 10 }, { kind: "mqtt" }),
       pairOf({ bytesOnAir: 9000 }),
     ];
     for (const pair of pairs) expect(pair.extraBytes).toBeUndefined();
@@ -68,7 +81,8 @@ protocols:
   it.each([
     ["pings", [], "protocols.mqtt-sn.keepAlive=1 min"],
     ["payloads", ["protocols.resonance.vector=binary"], "encoder.dimensions=4096"],
-    ["copies", [FLOOD], "radio.listening=lpl"],
+    ["flood", [], FLOOD],
+    ["copies", [FLOOD, "protocols.resonance.ttl=1"], "radio.listening=lpl"],
     ["beacons", [FLOOD], "protocols.resonance.phase={}"],
   ])("is %s only with the setting that produces them", (purpose, control, setting) => {
     expect(causesWith([...control, setting])[0]).toBe(purpose);

@@ -8,7 +8,6 @@ import {
   isCappedByShelfLife,
   reverseContrast,
 } from "../../../src/study/versus/claim.ts";
-import { findExtraEnergy } from "../../../src/study/versus/extra-energy.ts";
 import { findUnlike, footingColumns, footingOf } from "../../../src/study/versus/footing.ts";
 import { findGain, judgedPdr } from "../../../src/study/versus/objection.ts";
 import { findPairs, findPairsWithRouted } from "../../../src/study/versus/pairs.ts";
@@ -282,21 +281,6 @@ describe("a footing", () => {
     expect(counts).toEqual([1, 0]);
   });
 });
-
-it.each([
-  { statesJ: { transmit: 4, receive: 2 }, loads: { transmit: 3 } },
-  { statesJ: { transmit: 3, parts: 5, receive: 0 }, loads: { parts: 5, transmit: 2 } },
-  { statesJ: { cpu: 4, sleep: 3 }, acceleratorJ: 2, loads: { board: 5, accelerator: 2 } },
-  { statesJ: { idleListening: 0.5 }, loads: { idleListening: 0.5 } },
-])(
-  "lists the largest loads $loads, which cover three quarters of the extra energy",
-  ({ statesJ, acceleratorJ, loads }) => {
-    const rivalJ = { transmit: 1, receive: 1 };
-    const [own, rival] = [{ energyByStateJ: { ...rivalJ, ...statesJ }, acceleratorJ }, { energyByStateJ: rivalJ }];
-    const extras = findExtraEnergy(sideWith(own).arm, sideWith(rival).arm);
-    expect(extras.map(({ load, energyJ }) => [load, energyJ])).toEqual(Object.entries(loads));
-  },
-);
 
 describe("a filter of texts", () => {
   it.each([

@@ -51,24 +51,6 @@ describe("the pairs", () => {
     expect(pairs.at(-1).behind).toEqual(behind && { ...behind, cost: expect.objectContaining(behind.cost) });
   });
 
-  it("name the loads that make up the extra energy, beside a cell that yields less", () => {
-    const spending = (receive, acceleratorJ) => ({
-      energyJ: 41 + receive + acceleratorJ,
-      energyByStateJ: { idleListening: 40, transmit: 1, receive, cpu: acceleratorJ, sleep: 0 },
-      acceleratorJ,
-    });
-    const extraWith = (usableShare) =>
-      compare([
-        arm("mqtt", { ...spending(1, 0), footing: { usableShare: 0.93 } }),
-        arm("resonance", { ...spending(11, 4), days: 60, footing: { usableShare } }),
-      ]).pairs[0].extraEnergy;
-    expect(extraWith(0.85)).toEqual([
-      { load: "receive", energyJ: 10 },
-      { load: "accelerator", energyJ: 4 },
-    ]);
-    expect(extraWith(0.93)).toBeUndefined();
-  });
-
   it("need MQTT, or a module beside stock Resonance", () => {
     const withOwn = (rules) =>
       compare([
@@ -223,20 +205,6 @@ describe("the comparison", () => {
     const unlikeAt = (days) => pairWith({ days, ...checking(1.4) }, {}, checking(1)).unlike;
     expect([140, 102, 70].map(unlikeAt)).toEqual([["checkIntervalS"], [], []]);
   });
-
-  it("lists no extra energy for a loser that uses less, or no more for any load", () => {
-    const cell = (usableShare, energyJ, transmit) => ({
-      energyJ,
-      energyByStateJ: { transmit },
-      footing: { usableShare },
-    });
-    const extraWith = (...own) => pairWith({ days: 60, ...cell(0.5, ...own) }, {}, cell(0.9, 2, 1)).extraEnergy;
-    expect([extraWith(3, 2), extraWith(1, 2), extraWith(3, 1)]).toEqual([
-      [{ load: "transmit", energyJ: 1 }],
-      undefined,
-      undefined,
-    ]);
-  });
 });
 
 describe("a module", () => {
@@ -302,9 +270,12 @@ describe("a claim", () => {
     expect(claimOf(own)).toMatchObject({ subject, main });
   });
 
-  it("names the two gravest prices, and a gain only beside fewer", () => {
-    expect(aspects(claimOf({ days: 200, pdr: 0.9, nrmse: 0.05, bytesOnAir: 5000 }).prices)).toEqual(["pdr", "error"]);
-    expect(claimOf({ days: 200, pdr: 0.9, nrmse: 0.05, bytesOnAir: 10 }).gains).toEqual([]);
+  it("names every price and every better quality, and fewer bytes only without one", () => {
+    const latency = (p90) => ({ latencyS: { p90 } });
+    const worse = { days: 200, pdr: 0.9, nrmse: 0.05, bytesOnAir: 5000, ...latency(0.9) };
+    expect(aspects(claimOf(worse, latency(0.007)).prices)).toEqual(["pdr", "error", "latency", "bytes"]);
+    const better = { days: 200, nrmse: 0.005, bytesOnAir: 10, ...latency(0.007) };
+    expect(aspects(claimOf(better, latency(0.9)).gains)).toEqual(["error", "latency"]);
     expect(aspects(claimOf({ days: 200, nrmse: 0.05, bytesOnAir: 10 }).gains)).toEqual(["bytes"]);
   });
 

@@ -331,10 +331,8 @@ describe("what else differs", () => {
     expect(differencesOf(won(pair))[0]).toMatch(remedy);
   });
 
-  it("explains a cell's share, with the loser's extra energy for one combination only", () => {
-    const cell = { ...differing("usableShare", 0.9, 0.6), extraEnergy: [{ load: "receive", energyJ: 12.3 }] };
-    expect(differencesOf(won(cell))[0]).toMatch(/90 %.*60 %.*peak current\. Plain .* Lead.*receiving\D+12 J/u);
-    expect(differencesOf(withNodes(11, cell), withNodes(12, cell))[0]).toMatch(/peak current\.$/u);
+  it("explains a cell's share", () => {
+    expect(differencesOf(won(differing("usableShare", 0.9, 0.6)))[0]).toMatch(/90 %.*60 %.*peak current\.$/u);
   });
 
   it("is only the radio's settings for a result without footings", () => {

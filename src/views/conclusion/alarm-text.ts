@@ -1,39 +1,55 @@
+/** Says whether a scenario's alarms arrive, and how late. */
+
 import { ALARM_DELAY } from "../../run/metrics/registry.ts";
-import type { Decision } from "../../study/conclusion/index.ts";
+import { type Decision, findRejectedEntries } from "../../study/conclusion/index.ts";
 import { findDecidingAlarm } from "../../study/deciding-alarm.ts";
+import { missStatistics } from "../../study/missed-alarms.ts";
+import { type Arm, parametersOf } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
+import { missedAlarmSentences } from "./missed-text.ts";
 
 /** The wait for a sample is named from this share of the delay on. Our choice. */
 const SAMPLING_SHARE = 0.5;
 
-/** A filter sends few messages, so those of an outage can dominate its PDR. */
-const TEST_ALARMS_NOTE =
-  "The figures, also the PDR, include test alarms that the simulator adds; audience.testAlarms: off leaves them out.";
+const CROSSINGS_REMEDY = "reporting.crossings: sent would send it";
 
-/** There is none without an alarm that the scenario names. */
+/** The count of missed alarms, and then the slowest alarm. There is neither without an alarm that the scenario names. */
 export function alarmSentences(decision: Decision): readonly string[] {
-  const slowest = slowestAlarmSentences(decision);
-  return slowest.length > 0 && decision.study.hasTestAlarms ? [...slowest, TEST_ALARMS_NOTE] : slowest;
+  const { study, groups, isAsked } = decision;
+  if (findDecidingAlarm(decision) === undefined || study.hasTexts) return [];
+  const rejected = new Set(findRejectedEntries(decision));
+  const rows = isAsked
+    ? groups.flatMap(({ entries }) => entries.flatMap((entry) => (rejected.has(entry) ? [] : entry.quoted)))
+    : study.arms;
+  const names = new ArmNames(study);
+  const nameOf = (arm: Arm): string =>
+    names.name({ protocol: arm.protocol, settings: names.distinguishing(parametersOf(arm)) });
+  return [[...missedAlarmSentences(rows, nameOf), ...slowestAlarmSentences(decision)].join(" ")];
 }
 
-function slowestAlarmSentences(decision: Decision): readonly string[] {
+/** Follows a count of the missed alarms. Of an alarm in that count, it states only a cause that a setting removes. */
+export function slowestAlarmSentences(decision: Decision): readonly string[] {
   const { study, groups } = decision;
   const entries = groups.flatMap((group) => group.entries);
   const alarm = findDecidingAlarm(decision);
   if (alarm === undefined || study.hasTexts) return [];
-  const { arm, node, fault, delayS, lastsS, samplingS, isWithheld } = alarm;
+  const { arm, node, fault, delayS, lastsS, samplingS, isWithheld, isTest } = alarm;
   const names = new ArmNames(study);
-  const settings = { ...arm.circumstances, ...arm.choices };
-  const row = study.arms.length > 1 && names.label({ protocol: arm.protocol, settings });
+  const row = study.arms.length > 1 && names.label({ protocol: arm.protocol, settings: parametersOf(arm) });
   const where = `(${[row, node, fault].filter(Boolean).join(", ")})`;
-  const cause = isWithheld ? ", because the filter withheld it; reporting.crossings: sent would send it" : "";
-  if (delayS === undefined) return [`An alarm that lasts ${timeText(lastsS)} never arrives ${where}${cause}.`];
+  const cause = isWithheld ? `, because the filter withheld it; ${CROSSINGS_REMEDY}` : "";
+  if (delayS === undefined) {
+    // The count has neither test alarms nor those under a condition.
+    const isCounted = !isTest && fault === undefined && (missStatistics(arm)?.missed ?? 0) > 0;
+    if (isCounted) return isWithheld ? [`The filter withheld a missed alarm ${where}; ${CROSSINGS_REMEDY}.`] : [];
+    return [`${isTest ? "A test" : "An"} alarm that lasts ${timeText(lastsS)} never arrives ${where}${cause}.`];
+  }
   const isLimited = entries.some(({ limits }) => limits.some(({ decidedBy }) => decidedBy === ALARM_DELAY));
   const sampling =
     samplingS >= SAMPLING_SHARE * delayS ? `, of which ${timeText(samplingS)} is the wait for a sample` : "";
   const scope = isLimited ? "In this test, which is no bound, the" : "The";
-  return [`${scope} slowest alarm takes ${timeText(delayS)} ${where}${cause || sampling}.`];
+  return [`${scope} slowest ${isTest ? "test " : ""}alarm takes ${timeText(delayS)} ${where}${cause || sampling}.`];
 }
 
 const timeText = (seconds: number): string => valueText(ALARM_DELAY, seconds);

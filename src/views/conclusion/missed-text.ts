@@ -1,0 +1,56 @@
+/** Counts the missed alarms of a result's rows. */
+
+import { count } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
+import { missStatistics } from "../../study/missed-alarms.ts";
+import type { Arm } from "../../study/study.ts";
+
+/** A sentence names this many rows, and counts more. Our choice. */
+const NAMED_MAX = 3;
+
+interface RowMisses {
+  readonly arm: Arm;
+  readonly missed: number;
+  readonly total: number;
+  /** What is counted, in the plural. */
+  readonly noun: string;
+  /** Follows a count of distinct alarms that several nodes or seeds replay. */
+  readonly scope: string;
+}
+
+function countMisses(arm: Arm): RowMisses | undefined {
+  const statistics = missStatistics(arm);
+  if (statistics === undefined) return undefined;
+  const { missed, events, alarms, everMissed } = statistics;
+  const isRepeated = events > alarms;
+  if (everMissed === undefined)
+    return { arm, missed, total: events, noun: isRepeated ? "deliveries of alarms" : "alarms", scope: "" };
+  return { arm, missed: everMissed, total: alarms, noun: "logged alarms", scope: isRepeated ? " at least once" : "" };
+}
+
+/** "the only alarm", or "any of the 162 alarms". */
+const anyOf = ({ total, noun }: RowMisses): string =>
+  total === 1 ? "the only alarm" : `any of the ${count(total)} ${noun}`;
+
+/** At most one sentence; none if no alarm occurred. */
+export function missedAlarmSentences(arms: readonly Arm[], nameOf: (arm: Arm) => string): readonly string[] {
+  const rows = arms.flatMap((arm) => countMisses(arm) ?? []);
+  if (rows.length === 0) return [];
+  const missing = rows.filter(({ missed }) => missed > 0).sort((a, b) => b.missed / b.total - a.missed / a.total);
+  const [worst, ...others] = missing;
+  if (worst === undefined) {
+    const all = rows.every(({ total }) => total === rows[0].total) ? anyOf(rows[0]) : "an alarm";
+    return [arms.length > 1 ? `No row misses ${all}.` : `${nameOf(arms[0])} does not miss ${all}.`];
+  }
+  const share = ({ missed, total }: RowMisses): string => `${count(missed)} of ${count(total)}`;
+  const first = `${nameOf(worst.arm)} misses ${share(worst)} ${worst.noun}${worst.scope}`;
+  if (missing.length > NAMED_MAX)
+    return [`${count(missing.length)} of ${count(rows.length)} rows miss alarms. At worst, ${first}.`];
+  const clear = rows.filter(({ missed }) => missed === 0);
+  const clauses = [
+    first,
+    ...others.map((row) => `${nameOf(row.arm)} ${row.total === worst.total ? count(row.missed) : share(row)}`),
+    ...(clear.length > 0 ? [`${clear.length > 1 ? "the others" : nameOf(clear[0].arm)} none`] : []),
+  ];
+  return [`${clauses.length === 2 ? clauses.join(", and ") : joinList(clauses)}.`];
+}

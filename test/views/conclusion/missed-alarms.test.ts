@@ -1,0 +1,58 @@
+/** The sentences on alarms count the missed ones of each row. */
+import { expect, it } from "vitest";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
+import { alarmSentences } from "../../../src/views/conclusion/alarm-text.ts";
+import { arm, studyWith } from "../../study/versus/made-arms.ts";
+import { figuresIn } from "../versus/made-pairs.ts";
+
+const ARRIVED = { node: "far", atS: 0, delayS: 7, lastsS: 60, samplingS: 0, isWithheld: false };
+const LOST = { ...ARRIVED, delayS: undefined };
+const TITLES = { a: "Ann", b: "Bob", c: "Cy", d: "Di", e: "Ed" };
+
+/** Each row has ten alarms in each of four seeds, and misses the given number in the first. */
+function textOf(missed, { figures = {}, more = {} } = {}) {
+  const arms = missed.map((count, i) =>
+    arm(
+      Object.keys(TITLES)[i],
+      {
+        ...{ events: 10, trueEvents: 10, missedEvents: (seed) => (seed === 0 ? count : 0) },
+        slowestAlarm: count > 0 ? LOST : ARRIVED,
+        ...figures,
+      },
+      { kind: "mqtt", ...more },
+    ),
+  );
+  return alarmSentences(concludeStudy(studyWith(arms, { protocolTitles: TITLES }))).join(" ");
+}
+const namesIn = (text) => text.match(/Ann|Bob|Cy|Di|Ed/gu);
+
+it.each([
+  { missed: [0, 4, 0], names: ["Bob"], figures: [4, 40] },
+  { missed: [0, 4], names: ["Bob", "Ann"], figures: [4, 40] },
+  { missed: [1, 4, 0, 0], names: ["Bob", "Ann"], figures: [4, 40, 1] },
+  { missed: [1, 2, 5, 3, 0], names: ["Cy"], figures: [4, 5, 5, 40] },
+  { missed: [0, 0], names: ["Ann"], figures: [40, 7] },
+])("with $missed missed, they name $names and quote $figures", ({ missed, names, figures }) => {
+  const text = textOf(missed);
+  expect([namesIn(text), figuresIn(text)]).toEqual([names, figures]);
+});
+
+it("a logged alarm counts once, however many seeds replay it", () => {
+  const outcome = (startMs, delayS) => ({ source: "", startMs, lastsS: 60, delayS, staleS: null });
+  const fates = [0, 1, 2, 3].map((seed) => [outcome(0, seed < 2 ? null : 1), outcome(1, 1), outcome(2, 1)]);
+  expect(figuresIn(textOf([2], { more: { fates } }))).toEqual([1, 3]);
+});
+
+it("a lost test alarm, which the count leaves out, has its own sentence", () => {
+  const text = textOf([0], { figures: { slowestAlarm: { ...LOST, isTest: true } } });
+  expect([figuresIn(text), /test alarm/u.test(text)]).toEqual([[40, 60], true]);
+});
+
+it("a withheld alarm keeps the setting that would send it", () => {
+  expect(textOf([3], { figures: { slowestAlarm: { ...LOST, isWithheld: true } } })).toContain("reporting.crossings");
+  expect(textOf([3])).not.toContain("reporting.crossings");
+});
+
+it("a scenario that names no alarm has none of them", () => {
+  expect(textOf([3], { figures: { slowestAlarm: undefined } })).toBe("");
+});

@@ -34,11 +34,13 @@ import {
 } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { NEVER, valueText } from "../protocols/metric-column.ts";
+import { MAX_ANSWER_LINES } from "./answer-forms.ts";
 import { metricNoun, objectiveTexts } from "./entry-text.ts";
 
 /** A note has at most this many lines on single protocols. Our choice. */
 const MAX_LINES = 4;
 const MAX_RELAYS = 8;
+const SEEDS_NOTE = "Brackets count the single seeds with that outcome.";
 
 function conditionsOf({ conditions = [] }: Study, { factors }: GroupDecision): readonly TestedCondition[] {
   return conditions.filter((condition) => parametersKey(condition.factors) === parametersKey(factors));
@@ -221,7 +223,7 @@ function scopeNotes({ study: { conditions = [] }, groups }: Decision): readonly 
   ];
 }
 
-/** The table of protocols by conditions; none if it would only show that every seed meets the limits. */
+/** The table of protocols by conditions; none if it would only show that every seed meets the limits. It is a detail unless they bar a row. */
 export function conditionTables(decision: Decision): readonly Table[] {
   const { study, groups, rule } = decision;
   const { objective } = rule.question;
@@ -232,26 +234,27 @@ export function conditionTables(decision: Decision): readonly Table[] {
     groups.some(({ entries }) => entries.some((entry) => isEligible(entry) && countSeeds(entry).seedsMissing > 0));
   if (tested.length === 0 && !hasMisses()) return [];
   const names = new ArmNames(study);
-  const share = ({ seeds = 0, seedsMissing = 0 }) =>
-    hasStatedLimits(study) ? ` (${count(seeds - seedsMissing)} of ${count(seeds)})` : "";
+  const statusText = (isMet: boolean, { seeds = 0, seedsMissing = 0 }): string => {
+    const agreeing = isMet ? seeds - seedsMissing : seedsMissing;
+    const share = hasStatedLimits(study) && agreeing > 0 ? ` (${count(agreeing)} of ${count(seeds)})` : "";
+    return (isMet ? "met" : "missed") + share;
+  };
   const cellOf = (condition: TestedCondition | undefined, entry: DecisionEntry): string => {
     const outcome = condition && outcomeOf(condition, entry);
     if (outcome === undefined) return "–";
     if (outcome.status === "failed") return missedText(outcome, study);
     if (missesOnlyTarget(outcome)) return `reliability target missed: ${missedText(outcome, study)}`;
     const narrowly = isBorderline(outcome) ? "narrowly " : "";
-    if (outcome.status === "missed") return `${narrowly}missed${share(outcome)}: ${missedText(outcome, study)}`;
+    if (outcome.status === "missed") return `${narrowly}${statusText(false, outcome)}: ${missedText(outcome, study)}`;
     if (entry.isLaterQualityUnknown) return "undecided";
     // Only a required condition has runs as long and as large as those of the written site.
-    return `${narrowly}met${share(outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective, study)}` : ""}`;
+    return `${narrowly}${statusText(true, outcome)}${condition!.isRequired && typeof outcome.objective === "number" ? `, ${valueText(objective.metric, outcome.objective, study)}` : ""}`;
   };
   const rowsOf = (group: GroupDecision) =>
     group.entries.map((entry) => {
       const isMet = writtenLimits(entry).every(({ isMetByMean }) => isMetByMean) && entry.target.failure === undefined;
       const own = tested.map(([name]) => conditionsOf(study, group).find((condition) => condition.name === name));
-      const status = entry.isLaterQualityUnknown
-        ? "undecided"
-        : `${isMet ? "met" : "missed"}${share(countSeeds(entry))}`;
+      const status = entry.isLaterQualityUnknown ? "undecided" : statusText(isMet, countSeeds(entry));
       const written = `${status}, ${objectiveTexts([entry], decision)[0]}`;
       return {
         id: entry.arm.protocol,
@@ -265,7 +268,7 @@ export function conditionTables(decision: Decision): readonly Table[] {
   }));
   const notes = [
     hasStatedLimits(study)
-      ? "The limits are met if the means over the seeds are within them, and narrowly if an interval contains a limit. Brackets count the single seeds that meet all limits."
+      ? `The limits are met if the means over the seeds are within them, and narrowly if an interval contains a limit. ${SEEDS_NOTE}`
       : "The scenario states no limits, so the default reliability target applies.",
     rows.some((row) => row.rows.some(({ cells }) => cells.includes("–"))) &&
       "– marks a condition that does not apply, as where no node relays.",
@@ -275,6 +278,8 @@ export function conditionTables(decision: Decision): readonly Table[] {
     "as written",
     ...tested.map(([name, [{ isRequired }]]) => (isRequired ? `${name} (required)` : name)),
   ];
+  const decides = groups.some(({ entries }) => entries.some((entry) => findFailedConditions(entry).size > 0));
+  const isShown = decides && groups.length <= MAX_ANSWER_LINES;
   return [
     {
       id: "conditions",
@@ -282,7 +287,9 @@ export function conditionTables(decision: Decision): readonly Table[] {
       columns: columns.map((title) => textColumn(title)),
       groups: rows,
       notes,
-      isDetail: true,
+      ...(isShown
+        ? { followsSummary: "always", briefNotes: hasStatedLimits(study) ? [SEEDS_NOTE] : [] }
+        : { isDetail: true }),
     },
   ];
 }

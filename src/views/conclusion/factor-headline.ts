@@ -49,8 +49,13 @@ export function factorHeadline(decision: Decision): readonly string[] {
   return [...leaders, ...limitLines(isFind ? unmet : [], decision), ...caveat];
 }
 
-/** For a single protocol whose only swept setting is a tuned number: the values at which the limits hold. */
+/**
+ * For a single protocol whose only swept setting is a tuned number: the values at which the limits hold. They must include the value that the
+ * sweep chose, so there is no line if that holds only on average.
+ */
 export function settingHeadline(decision: Decision): readonly string[] {
+  const chosen = decision.groups[0]?.entries.at(0);
+  if (chosen && isEligible(chosen) && statusOf(chosen) !== "met") return [];
   return limitLines(
     findSettingSeries(decision).filter((series) => findSafeEnds(series).length > 0),
     decision,

@@ -17,6 +17,7 @@ import {
   type LifetimeBasis,
   lifetimeInput,
   MIN_UPTIME_SHARE,
+  measuredUptimeUs,
   nodeEnergyByState,
   uptimeShareUnderFaults,
   type WarmupTotals,
@@ -30,12 +31,18 @@ import { DIS_STORM, hasDisStorm } from "./dis-storm.ts";
 /**
  * Returns the warnings for a finished run.
  * @param isProjected false if the life is followed, which needs no doubts about the projection
+ * @param hasSensors false if every sensor is `none`
  */
-export function collectRunWarnings(world: World, record: RunRecord, isProjected: boolean): Diagnostic[] {
+export function collectRunWarnings(
+  world: World,
+  record: RunRecord,
+  isProjected: boolean,
+  hasSensors = false,
+): Diagnostic[] {
   const loadCause = hasDisStorm(world, record.traffic) ? DIS_STORM : undefined;
   return [
     ...loadWarnings(world.spec, computeChannelLoad(world.spec, record.traffic), loadCause),
-    ...unmeasuredWarning(record),
+    ...unmeasuredWarning(world, record, hasSensors),
     ...ambiguityWarning(world),
     ...dutyCycleWarning(record),
     ...(isProjected ? randomCountWarning(world, record.baseline) : []),
@@ -99,10 +106,19 @@ function ambiguityWarning({ observers }: World): Diagnostic[] {
   return observers.publishedValues.isAmbiguous ? [diagnose("latency-not-known", text)] : [];
 }
 
-function unmeasuredWarning({ warmupMessages, transmissions }: RunRecord): Diagnostic[] {
-  if (warmupMessages === 0 || transmissions > 0) return [];
+/** Warns if the sources were up in the measured time, but had nothing to send. A longer run helps neither a dead link nor a dead node. */
+function unmeasuredWarning(world: World, record: RunRecord, hasSensors: boolean): Diagnostic[] {
+  const { warmupMessages, transmissions, droppedAtSource, baseline, origin } = record;
+  if (transmissions > 0 || droppedAtSource.some((count) => count > 0)) return [];
+  const origins = new Set(origin.values());
+  const living = world.spec.nodes.flatMap(({ sensor }, node) =>
+    ((hasSensors && sensor !== undefined) || origins.has(node)) && measuredUptimeUs(world, node, baseline) > 0
+      ? node
+      : [],
+  );
+  if (living.length === 0 || (warmupMessages === 0 && living.some((node) => samplesTaken(world, node) > 0))) return [];
   const text =
-    "all messages were published during the warm-up, so delivery ratio and latency are not known. Lengthen duration.";
+    "no node had anything to send in the measured time, so delivery ratio and latency are not known. Lengthen duration.";
   return [diagnose("nothing-measured", text, { path: "duration", values: { warmupMessages } })];
 }
 

@@ -17,6 +17,7 @@ import { unequalSettingsField } from "../../scenario/unequal-settings.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
 import type { RunMetadata } from "../../study/job.ts";
 import { selectionOverrides } from "../../study/protocol-selection.ts";
+import { markEditedRows } from "../../study/search/row-hash.ts";
 import { findOpenLadders } from "../../study/search/space/open-ladders.ts";
 import type { PlannedFlip } from "../../study/sensitivity-plan.ts";
 import { canonicalJson } from "../../study/store/canonical-json.ts";
@@ -71,7 +72,7 @@ export function buildStudyHeader(
     ...unequalSettingsField(settings),
     ...(settings.expect && { expect: settings.expect }),
     ...showField(settings),
-    ...(settings.tuned && { tuned: settings.tuned }),
+    ...(settings.tuned && { tuned: markEditedRows(settings.tuned, opened.scenario.written) }),
     ...referenceValues(settings),
     ...referenceCurves(settings),
     ...(pairs.length > 0 && { silencePairs: pairs }),

@@ -30,7 +30,7 @@ export function findTuned(
   factors: Parameters,
 ): TunedProtocol | undefined {
   const own = search?.searches.filter((other) => hasFactors(other, factors));
-  return (own ? listTunedProtocols(own) : tuned)?.find((entry) => entry.protocol === protocol);
+  return (own ? listTunedProtocols(own) : tuned)?.find((entry) => entry.protocol === protocol && !entry.isEdited);
 }
 
 /** Whether a search was made at these factors. It can have more, on which its protocol does not depend. */

@@ -17,7 +17,9 @@ export function toShortForm(answer: Answer): ShortForm {
   const opening = all.filter(({ followsSummary, isDetail }, i) => (i === 0 || followsSummary) && !isDetail);
   return {
     tables: opening.map((table) => (table.briefNotes ? abridge(table) : table)),
-    footnote: [...new Set(all.flatMap(({ briefNotes = [] }) => briefNotes)), answer.footer ?? ""].join(" ").trim(),
+    footnote: [...new Set(all.flatMap(({ briefNotes = [] }) => briefNotes)), answer.footer, answer.basis]
+      .filter(Boolean)
+      .join(" "),
     details: all
       .filter((table) => !opening.includes(table) || table.briefNotes)
       .map((table) =>

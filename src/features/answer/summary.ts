@@ -19,14 +19,15 @@ import { variedDerivedNotes } from "../../views/derived-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { inSummary, limitColumn, limitLabel } from "../../views/protocols/metric-column.ts";
 import { searchNotes } from "../../views/study/search-text.ts";
+import { basisText } from "../../views/summary/basis-text.ts";
 import type { SummaryLayout } from "../../views/summary/changes.ts";
 import { chooseColumns, leadingMetrics, workloadMetrics } from "../../views/summary/columns.ts";
 import { crossTables } from "../../views/summary/cross-tables.ts";
 import { effectLines, findEffects } from "../../views/summary/effect-text.ts";
 import { encoderNotes } from "../../views/summary/encoder-notes.ts";
-import { equalRowNotes } from "../../views/summary/equal-rows.ts";
+import { equalRowNotes, findIdleAxes, idleAxisNotes } from "../../views/summary/equal-rows.ts";
 import { partsTables } from "../../views/summary/parts-table.ts";
-import { listEntries, listGrid, type SummaryRow } from "../../views/summary/rows.ts";
+import { listEntries, listGrid, orderedAxes, type SummaryRow } from "../../views/summary/rows.ts";
 import { siteTables } from "../../views/summary/site-table.ts";
 import { fillTable } from "../../views/summary/table.ts";
 import { networkServerNotes } from "../../views/versus/footing-text.ts";
@@ -54,7 +55,7 @@ export function withSummary(
   comparison: StudyComparison,
   tables: readonly Table[],
   example?: RunResult,
-): Pick<Answer, "tables" | "limits" | "footer" | "versus" | "effects"> {
+): Pick<Answer, "tables" | "limits" | "footer" | "basis" | "versus" | "effects"> {
   const { study, rule, matching, isAsked } = decision;
   if (matching?.target.metric === rule.question.objective.metric) return { tables: withLifeNotes(study, tables) };
   const atEqualError = isAsked ? [] : equalErrorTables(decision, comparison);
@@ -64,8 +65,12 @@ export function withSummary(
   const arms = groups.flatMap(({ rows }) => rows.map(({ arm }) => arm));
   const filled = fillTable(decision, groups, columns, versus);
   const parts = partsTables(decision, groups, columns, versus !== undefined);
+  const idleAxes = findIdleAxes(study);
   const briefNotes = [
-    ...(isAsked || hasRivals(decision) ? [] : equalRowNotes([filled, ...parts])),
+    ...idleAxisNotes(study, idleAxes),
+    ...(isAsked || hasRivals(decision) || idleAxes.length === orderedAxes(study).length
+      ? []
+      : equalRowNotes([filled, ...parts])),
     ...filled.notes,
     ...freeRouteNotes(study, example),
     ...networkServerNotes(study),
@@ -75,6 +80,7 @@ export function withSummary(
     ...encoderNotes(study),
     ...lifeNotes(study, [...new Set(arms)]),
     ...searchNotes(study).slice(0, 1),
+    ...editedRowNotes(study),
     ...(study.search ? [] : variedDerivedNotes(study.derived)),
     ...(study.added && !hasFind(study) && !hasRivals(decision) ? ["The chosen row is from fresh seeds."] : []),
   ];
@@ -97,7 +103,13 @@ export function withSummary(
       columns,
       versus.extremes !== undefined && crossed.length === 0,
     );
-  const effects = isAsked ? [] : effectLines(study, findEffects(study, comparison.columns), columns);
+  const effects = isAsked
+    ? []
+    : effectLines(
+        study,
+        findEffects(study, comparison.columns).filter(({ axis }) => !idleAxes.includes(axis)),
+        columns,
+      );
   const alarmRows = alarmRowsText(study);
   const noted = alarmRows === undefined ? summary : withNote(summary, alarmRows);
   return {
@@ -119,10 +131,20 @@ export function withSummary(
     ...(effects.length > 0 && { effects }),
     ...(versusText && { versus: versusText }),
     limits: isAsked ? writeLimits(decision, columns) : undefined,
-    footer: [crossed.length === 0 && INTERVAL_NOTES[rule.method], hasEnergy && "Real boards can draw more current."]
-      .filter(Boolean)
-      .join(" "),
+    footer: crossed.length === 0 ? INTERVAL_NOTES[rule.method] : "",
+    basis: basisText(study, hasEnergy),
   };
+}
+
+/** Names the rows of a search's scenario that no longer count as tuned. */
+function editedRowNotes(study: Study): readonly string[] {
+  const names = new ArmNames(study);
+  const edited = (study.tuned ?? [])
+    .filter(({ protocol, isEdited }) => isEdited && study.arms.some((arm) => arm.protocol === protocol))
+    .map(({ protocol }) => names.protocol(protocol));
+  return edited.length === 0
+    ? []
+    : [`The settings of ${joinList(edited)} lack the hash that the search wrote, so they do not count as tuned.`];
 }
 
 function withNote(table: Table, note: string): Table {

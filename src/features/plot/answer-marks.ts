@@ -74,8 +74,10 @@ export class AnswerMarks {
     );
   }
 
-  #mark(arm: Arm, status: string): ObjectiveMark {
+  /** @param judged the mark that it gets if a question was asked */
+  #mark(arm: Arm, judged: string): ObjectiveMark {
     const { question, method } = this.#decision.rule;
+    const status = this.#decision.isAsked ? judged : "";
     const { protocol, hasFailed } = arm;
     return {
       panel: "",

@@ -13,13 +13,13 @@ const MEANINGS = { [INELIGIBLE]: "not eligible", [BORDERLINE]: "borderline", [FA
 
 /**
  * The IDs of the arms that miss a limit or the reliability target. The conclusion decides for the settings that it judged, and the table
- * of all settings for the rest. An arm that competes under several factors must be ineligible under each.
+ * of all settings for the rest. An arm that competes under several factors must be ineligible under each. Without a question, none is.
  */
 export function findIneligibleIds(study: Study): ReadonlySet<string> {
+  const { isAsked, groups } = concludeStudy(study);
+  if (!isAsked) return new Set();
   const judged = Map.groupBy(
-    concludeStudy(study)
-      .groups.flatMap(({ entries }) => entries)
-      .filter(({ arm }) => arm.match === undefined),
+    groups.flatMap(({ entries }) => entries).filter(({ arm }) => arm.match === undefined),
     ({ simulated }) => simulated.id,
   );
   const rows = Map.groupBy(

@@ -96,7 +96,7 @@ export function buildSurvivalPlot(decision: Decision, facets: readonly string[] 
           factors,
           panel: [names.factors(ofPanel), titles[metric]].filter(Boolean).join(", "),
           line: names.label({ protocol, settings: { ...ofLine, ...(rule.comparesSettings && arm.choices) } }),
-          ...markField(isEligible(entry) ? "" : INELIGIBLE, arm.hasFailed),
+          ...markField(decision.isAsked && !isEligible(entry) ? INELIGIBLE : "", arm.hasFailed),
           points: estimateSurvival(records, rule.method),
         };
       }),

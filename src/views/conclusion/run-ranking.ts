@@ -9,6 +9,7 @@ import { type FactorGroup, factorGroups } from "../study/factor-groups.ts";
 export interface RunRanking {
   /** All protocols, the best first; those that miss the reliability target last. */
   readonly rows: readonly ArmSummary[];
+  /** Empty without a question. */
   readonly ineligible: FactorGroup["unable"];
   /** Without an objective, the order means nothing. */
   readonly hasObjective: boolean;
@@ -19,6 +20,8 @@ export interface RunRanking {
 export function rankRun(result: RunResult): RunRanking {
   const study = runAsStudy(result);
   const metric = primaryMetric(study);
-  const [{ best, unable: ineligible, decision }] = factorGroups(study, concludeStudy(study, { isSpent: true }), metric);
+  const conclusion = concludeStudy(study, { isSpent: true });
+  const [{ best, unable, decision }] = factorGroups(study, conclusion, metric);
+  const ineligible: RunRanking["ineligible"] = conclusion.isAsked ? unable : new Set();
   return { rows: best, ineligible, hasObjective: decision.rule.question.hasObjective, metric };
 }

@@ -14,6 +14,7 @@ import { buildClientChartData, type PlacedChart, paperFigure, renderFigures } fr
 import { folded, type Html, html, keepUnitsTogether, line, renderBulletList } from "../../../reports/page/html.ts";
 import { renderReport } from "../../../reports/page/report-layout.ts";
 import { renderPicture, renderSpec } from "../../../reports/render/svg.ts";
+import { ignoresBatteries } from "../../study/conclusion/index.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import type { Study } from "../../study/study.ts";
 import { DERIVED_TITLE, derivedLines } from "../derived-text.ts";
@@ -23,6 +24,7 @@ import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate }
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { formatMissedCi } from "../protocols/metric-text.ts";
 import { copyableCommand, LOCAL_FOLDER, localFilePath } from "../run/reproduce-section.ts";
+import { basisText } from "../summary/basis-text.ts";
 import type { QuestionAndAnswer } from "./advice.ts";
 import { FACTORS_FILE } from "./factors-csv.ts";
 import { CURVES_TITLE, listStudyPictures, SEARCH_TITLE, SURVIVAL_TITLE } from "./pictures.ts";
@@ -111,6 +113,7 @@ function adviceAnswer(view: StudyView): Answer {
     warnings: diagnosticLines(view.study.diagnostics, "warning"),
     sections: section("notes", "Notes", diagnosticLines(view.study.diagnostics, "note"), true),
     validation: view.study.validation?.text,
+    basis: basisText(view.study, !ignoresBatteries(view.study)),
   });
 }
 

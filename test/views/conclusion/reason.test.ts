@@ -166,10 +166,10 @@ describe("the notes of a summary", () => {
     expect(/TCP|UDP/.test(describeArm(study, study.arms[0]))).toBe(usesIp);
   });
 
-  it("mention real boards, and leave nodes.draws to the details on bare boards", () => {
+  it("give the projected time and the error of real nodes, and leave nodes.draws to the details on bare boards", () => {
     const [bare, loaded] = [[], ["nodes.draws=[sht4x]"]].map((set) => runAnswer(simulate(...set)));
-    expect(bare.footer).toContain("Real boards");
-    expect([bare.footer, bare.validation, loaded.validation].map((text) => text.includes("nodes.draws"))).toEqual([
+    expect(bare.basis).toMatch(/projected from \d.* 0\.8 to 4 times/u);
+    expect([bare.basis, bare.validation, loaded.validation].map((text) => text.includes("nodes.draws"))).toEqual([
       false,
       true,
       false,

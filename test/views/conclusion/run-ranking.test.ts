@@ -15,19 +15,24 @@ import { mqttMetrics } from "../../reports/sample.ts";
 import { all as conclusionText, lives as lifetimeYears, type Made, resultOf } from "./made.ts";
 
 const alarms = { events: 400, trueEvents: 400, missedEvents: 0 };
-const rankingOf = (protocols: { readonly [name: string]: Made }) =>
-  rankRun(resultOf(Object.fromEntries(Object.entries(protocols).map(([name, one]) => [name, { ...alarms, ...one }]))));
+const rankingOf = (protocols: { readonly [name: string]: Made }, question = {}) =>
+  rankRun({
+    ...resultOf(Object.fromEntries(Object.entries(protocols).map(([name, one]) => [name, { ...alarms, ...one }]))),
+    ...question,
+  });
 const mqtt = { kind: "mqtt", ...lifetimeYears(5) };
 const resonance = { kind: "resonance", ...lifetimeYears(7) };
 
 describe("the ranking of a run", () => {
-  it("lists the best protocol first and ineligible ones last", () => {
-    const { rows, ineligible } = rankingOf({
+  it("lists the best protocol first and ineligible ones last, which only a question marks", () => {
+    const protocols = {
       out: { kind: "deadband", transmissions: 0, ...lifetimeYears(9) },
       loud: { kind: "mqtt", ...lifetimeYears(2) },
       quiet: { kind: "mqtt-deadband", ...lifetimeYears(5) },
       tree: resonance,
-    });
+    };
+    const { rows, ineligible } = rankingOf(protocols, { verdict: { by: "lifetime" } });
+    expect(rankingOf(protocols).ineligible.size).toBe(0);
     expect(rows.map(({ arm }) => arm.protocol)).toEqual(["tree", "quiet", "loud", "out"]);
     expect([...ineligible].map(({ arm }) => arm.protocol)).toEqual(["out"]);
   });

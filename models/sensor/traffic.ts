@@ -18,12 +18,13 @@ export const SATURATED_RETRY_US = 1_000_000;
 
 const size = quantity("size", {
   doc: "Application payload of each message, without any header. Its first 6 bytes are a timestamp.",
+  example: "20 B",
   minimum: TRAFFIC_BYTES_MIN,
   maximum: TRAFFIC_BYTES_MAX,
 });
 
 const interval = <const D extends string>(doc: D) => quantity("time", { doc, minimum: 1, isTimeScale: true });
-const messageGap = <const D extends string>(doc: D) => ({ ...interval(doc), setsEventRate: true });
+const messageGap = <const D extends string>(doc: D) => ({ ...interval(doc), setsEventRate: true, example: "1 min" });
 
 /** @param periodUs the mean time between messages */
 function trafficSource(

@@ -175,6 +175,7 @@ export const solarSettings = describe({
   }),
   clearness: {
     type: "one-of",
+    example: "25 %",
     doc: `Mean clearness index: the fraction of extraterrestrial irradiation that reaches the ground (as in NASA POWER); or a list of twelve, one a month. Monthly means range from 25 % (December in London) to 75 % (June in Phoenix), by HOMER Pro's manual. It must be written.`,
     options: [
       quantity("fraction", { doc: "The same all year.", minimum: 0.05 }),

@@ -23,6 +23,7 @@ export const randomRegular = defineModel({
   source: "A. Steger, N. Wormald, Generating random regular graphs quickly, 1999",
   parameters: describe({
     degree: {
+      example: 4,
       type: "integer",
       minimum: 1,
       doc: "Node degree (d).",

@@ -19,9 +19,15 @@ export const smallWorld = defineModel({
   parameters: describe({
     neighbours: integer({
       minimum: 2,
+      example: 4,
       doc: "Degree of the ring lattice before rewiring, half on either side; even (k).",
     }),
-    rewire: quantity("fraction", { minimum: 0, maximum: 1, doc: "Probability that a link is rewired (p)." }),
+    rewire: quantity("fraction", {
+      minimum: 0,
+      maximum: 1,
+      example: "10 %",
+      doc: "Probability that a link is rewired (p).",
+    }),
   }),
   build({ neighbours, rewire }, { order, random }: TopologyContext): Graph {
     checkNeighbours(order, neighbours);

@@ -1,5 +1,6 @@
 /** The passes that rewrite a scenario as written into the one form that the decoder reads. */
 
+import { NONE } from "../input/log/log-hints.ts";
 import { expandCompare } from "./compare.ts";
 import { loadCustomModules } from "./custom-modules.ts";
 import { findDeadbandThresholds, fitThresholds, type WrittenDeadband } from "./defaults/deadband-threshold.ts";
@@ -79,6 +80,9 @@ const PASSES: { readonly [name: string]: Pass } = {
     deriveGateways(root, derived);
     expandSite(root);
     if (root.tune === "auto") root.tune = {};
+    // This answer to the question about a log's nodes names no column.
+    const { node, ...oneNode } = sectionOf(root.sensor);
+    if (node === NONE && ["csv", "text"].includes(String(oneNode.kind))) root.sensor = oneNode;
   },
   // The decoder reads only expanded forms.
   decodeSite(draft) {

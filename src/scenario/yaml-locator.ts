@@ -38,6 +38,26 @@ export class YamlLocator {
     return this.#locationAt(offset, true, isScalar(node) ? node.source : undefined);
   }
 
+  /** Finds the setting whose key or value begins at a position. Its path is empty if there is none. */
+  findAt(line: number, column: number): { readonly path: SettingPath; readonly about: "key" | "value" } {
+    const isAt = (node: unknown): boolean => {
+      const position = this.#yaml.lines.linePos(nodeOffset(node) ?? -1);
+      return position.line === line && position.col === column;
+    };
+    const search = (node: unknown, path: SettingPath): ReturnType<YamlLocator["findAt"]> | undefined => {
+      const pairs = isMap(node) ? node.items : isSeq(node) ? node.items.map((value) => ({ key: null, value })) : [];
+      for (const [index, { key, value }] of pairs.entries()) {
+        const name = isScalar(key) ? key : path.join() === "protocols" && isScalar(value) ? value : undefined;
+        const inner = [...path, name === undefined ? index : String(name.value)];
+        if (key !== null && isAt(key)) return { path: inner, about: "key" };
+        const found = search(value, inner);
+        if (found !== undefined) return found;
+        if (isAt(value)) return { path: inner, about: "value" };
+      }
+    };
+    return search(this.#yaml.document.contents, []) ?? { path: [], about: "value" };
+  }
+
   #step(node: Node | undefined, step: string | number): readonly [key: unknown, value: unknown] {
     if (isSeq(node)) {
       // A list of protocols is short for a mapping with its entries as keys.

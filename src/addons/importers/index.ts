@@ -1,6 +1,7 @@
 /** Imports users' files: detects the format of logs, converts mesh exports, and unpacks archives, workbooks and Parquet. */
 import type { Addon } from "../addon.ts";
 import { readLinkLog } from "./links/link-log.ts";
+import { askColumns } from "./log/column-questions.ts";
 import { detectSensorFormat } from "./log/sensor-format.ts";
 import { summariseCsvSensor } from "./log/sensor-summary.ts";
 import { normalizeMeshes } from "./mesh/normalize-meshes.ts";
@@ -16,6 +17,7 @@ export const importersAddon = {
     convertMeshes: normalizeMeshes,
     tracks: importTracks,
     linkLog: readLinkLog,
+    askColumns,
     detectFormat: detectSensorFormat,
     summariseLog: summariseCsvSensor,
   },

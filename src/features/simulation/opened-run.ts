@@ -3,6 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { EncodeTexts, TextNetwork } from "../../../models/encoder/text-network.ts";
 import type { Request } from "../../platform/node/command.ts";
+import { openOrRefuse } from "../../platform/node/load-scenario.ts";
 import {
   type OpenedFile,
   type OpenedScenario,
@@ -162,7 +163,7 @@ function parseHistory(text: string, file: string, set: readonly string[]): Omit<
  * @throws {InputError}
  */
 export function scenarioRun(request: Request): OpenedRun {
-  return toOpenedRun(request, openPart(0, request).opened);
+  return toOpenedRun(request, openOrRefuse(request));
 }
 
 /** Wraps an opened scenario as a run. */

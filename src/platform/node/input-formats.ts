@@ -2,13 +2,40 @@
 import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import { importers } from "../../addons/assembled.ts";
 import { packedKind } from "../../input/packed-signatures.ts";
+import type { Question } from "../../scenario/defaults/questions.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
 import { deepFreeze, type Scenario, type Settings } from "../../scenario/resolved.ts";
+import { sectionOf, valueAt } from "../../scenario/shape.ts";
 
 /** Why this build cannot read a file that begins with these bytes; `undefined` if it can. */
 export function missingImporterReason(bytes: Uint8Array): string | undefined {
   const kind = importers === undefined ? packedKind(bytes) : undefined;
   return kind && `it is a ${kind} file, which needs the add-on importers; convert it to plain text`;
+}
+
+type InputFile = FileReference & { readonly sha256: string; readonly isSet?: true };
+
+function openLog(path: string, texts: ReadonlyMap<string, string | LogText>, files: readonly InputFile[]) {
+  const content = texts.get(path)!;
+  const sha256 = files.find(({ written }) => written === path)?.sha256;
+  return { log: typeof content === "string" ? toLogText(content) : content, sha256 };
+}
+
+/** What a written scenario leaves open about the columns of its sensor's log. A stored one is asked nothing. */
+export function askLogColumns(
+  { written, settings }: Scenario,
+  texts: ReadonlyMap<string, string | LogText>,
+  files: readonly InputFile[],
+): readonly Question[] {
+  const file = valueAt(settings.sensor, ["file"]);
+  if (written.resolved === true || !texts.has(file as string) || files.some(({ isSet }) => isSet)) return [];
+  const sensor = { ...sectionOf(written.sensor), file };
+  return (importers?.askColumns(sensor, (path) => openLog(path, texts, files)) ?? []).map(
+    ({ setting, text, choices }) => {
+      const path = ["sensor", setting];
+      return { path, text, answers: choices.map(({ name, about }) => ({ values: [[path, name]], comment: about })) };
+    },
+  );
 }
 
 /**
@@ -18,16 +45,12 @@ export function missingImporterReason(bytes: Uint8Array): string | undefined {
 export function resolveLogFormat(
   scenario: Scenario,
   texts: ReadonlyMap<string, string | LogText>,
-  files: readonly (FileReference & { readonly sha256: string; readonly isSet?: true })[],
+  files: readonly InputFile[],
 ): Scenario {
   // Each file of a set has its own format.
   if (files.some(({ isSet }) => isSet)) return scenario;
   const { settings, readable } = scenario;
-  const detected = importers?.detectFormat(settings.sensor, (path) => {
-    const content = texts.get(path)!;
-    const sha256 = files.find(({ written }) => written === path)?.sha256;
-    return { log: typeof content === "string" ? toLogText(content) : content, sha256 };
-  });
+  const detected = importers?.detectFormat(settings.sensor, (path) => openLog(path, texts, files));
   if (detected === undefined) return scenario;
   const definedFields = Object.fromEntries(Object.entries(detected.format).filter(([, value]) => value !== undefined));
   return deepFreeze({

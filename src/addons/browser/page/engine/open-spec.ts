@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Request as FileRequest } from "../../../../platform/node/command.ts";
+import { completedLines, completeRefusal } from "../../../../platform/node/refusal.ts";
 import {
   type OpenedScenario,
   openLoaded,
@@ -13,7 +14,8 @@ import {
 import { SetupError } from "../../../../run/base/setup-error.ts";
 import { parseScenario, ScenarioLoader } from "../../../../scenario/load.ts";
 import type { ScenarioProblem } from "../../../../scenario/problem.ts";
-import { rewriteYaml } from "../../embed/rewrite-yaml.ts";
+import { parseRespelt } from "../../../../scenario/respell.ts";
+import { rewriteYaml } from "../../../../scenario/rewrite-yaml.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
 
@@ -33,9 +35,11 @@ export function openRunSpec(spec: RunSpec): OpenedSpec {
   const request = toScenarioRequest(spec);
   const { file, set, seed } = request;
   const loaded = parseScenario(spec.scenario, { file, set, ...(seed !== undefined && { seed }) });
-  const opened = openLoaded(loaded, request, createFileReader(spec.files));
-  if (!opened.ok) throw refuseProblems(opened.problems);
-  return { opened, request };
+  const read = createFileReader(spec.files);
+  const opened = openLoaded(loaded, request, read);
+  if (opened.ok) return { opened, request };
+  const { problems, completed } = completeRefusal({ ...request, text: spec.scenario }, opened.problems, "run", read);
+  throw refuseProblems(problems, completed);
 }
 
 /** Like {@link openRunSpec}, but also rejects scenarios too large for a page. */
@@ -69,18 +73,20 @@ export function setupErrorToRefusal(error: unknown, { opened, request }: OpenedS
 }
 
 /** Words problems as the command line does, but a suggestion such as "Did you mean count?" comes before the long list of keys, and before other problems. */
-export function refuseProblems(problems: readonly ScenarioProblem[]): Refusal {
+export function refuseProblems(problems: readonly ScenarioProblem[], completed?: string): Refusal {
   const isSuggestion = ({ remedy }: ScenarioProblem): boolean => remedy.endsWith("?");
   const suggestions = problems
     .filter(isSuggestion)
     .map((problem) => ({ ...problem, cause: problem.remedy, hint: problem.cause }));
-  return new Refusal(problemLines([...suggestions, ...problems.filter((problem) => !isSuggestion(problem))]));
+  const lines = problemLines([...suggestions, ...problems.filter((problem) => !isSuggestion(problem))]);
+  return new Refusal(completed === undefined ? lines : [...lines, completedLines(completed).join("\n").trim()]);
 }
 
 /** The scenario's text with its overrides written into it. */
 export function textWithOverrides({ scenario, set = [], seed }: RunSpec): string {
+  const respelt = parseRespelt(scenario, DEFAULT_SCENARIO_NAME);
   return rewriteYaml(
-    scenario,
+    respelt.ok ? respelt.text : scenario,
     new ScenarioLoader(scenario, { file: DEFAULT_SCENARIO_NAME, set, ...(seed && { seed }) }).raw(),
   );
 }

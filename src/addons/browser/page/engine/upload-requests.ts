@@ -8,6 +8,7 @@ import { answerText } from "../../../../../reports/answer/terminal.ts";
 import { bestSettingOverrides } from "../../../../features/answer/best-settings.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
+import { rewriteYaml } from "../../../../scenario/rewrite-yaml.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";
 import type { ResultCache } from "../../../../study/store/memory-store.ts";
 import {
@@ -27,7 +28,6 @@ import {
 } from "../../../advise/page-api.ts";
 import { type LogSummary, OpenQuestionsError, type TextLogInspection } from "../../../importers/api.ts";
 import { pageScenario } from "../../embed/page-scenario.ts";
-import { rewriteYaml } from "../../embed/rewrite-yaml.ts";
 import { setFiles } from "../../platform/node/fs.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type {

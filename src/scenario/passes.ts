@@ -1,6 +1,5 @@
 /** The passes that rewrite a scenario as written into the one form that the decoder reads. */
 
-import { NONE } from "../input/log/log-hints.ts";
 import { expandCompare } from "./compare.ts";
 import { loadCustomModules } from "./custom-modules.ts";
 import { findDeadbandThresholds, fitThresholds, type WrittenDeadband } from "./defaults/deadband-threshold.ts";
@@ -82,7 +81,7 @@ const PASSES: { readonly [name: string]: Pass } = {
     if (root.tune === "auto") root.tune = {};
     // This answer to the question about a log's nodes names no column.
     const { node, ...oneNode } = sectionOf(root.sensor);
-    if (node === NONE && ["csv", "text"].includes(String(oneNode.kind))) root.sensor = oneNode;
+    if (node === "none" && ["csv", "text"].includes(String(oneNode.kind))) root.sensor = oneNode;
   },
   // The decoder reads only expanded forms.
   decodeSite(draft) {

@@ -27,7 +27,7 @@ it.each([
 
 /** The tutorial's tuned study, on a small site and with a short search. */
 function writeSmallStudy(): string {
-  const blocks = Array.from(read("docs/tutorial.md").matchAll(/^```yaml\n(.*?)^```/gms), ([, text]) => parse(text));
+  const blocks = Array.from(read("docs/tutorial.md").matchAll(/^```ya?ml\n(.*?)^```/gms), ([, text]) => parse(text));
   const study = {
     ...blocks[0],
     ...blocks.find(({ tune }) => tune !== undefined),

@@ -48,6 +48,7 @@ const WRITERS: readonly Writer[] = [
   { line: "train ./waves.yaml --inputs ./o/windows.csv", main: "windows.csv" },
   { line: "hunt ./failing.yaml --runs 1 --workers 1 --out ./o", main: "", code: 1 },
   { line: "new board ./o/my-board", main: "my-board/package.json", isOnce: true },
+  { line: "new scenario ./o/site", main: "site.yaml", isOnce: true },
   { line: "init ./log.csv --out ./o/site.yaml", main: "site.yaml" },
   { line: "advise ./log.csv --alarm >5 --nodes 2 --sockets yes --out ./o", main: "report.html" },
   { line: "cluster --model llama-3-8b --machines mac-mini-m4 --out ./o", main: "report.html" },

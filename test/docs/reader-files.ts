@@ -2,6 +2,7 @@
 import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
+import { STARTER_SCENARIO } from "../../src/scenario/starter-scenario.ts";
 import { read, root } from "../../src/tools/project.ts";
 import type { Temporary } from "../cli/temporary.ts";
 import { madeUpSensor, madeUpTable, STATES, sampleOf } from "../support/made-up-models.ts";
@@ -28,6 +29,9 @@ export function writeReaderFiles(temporary: Temporary, pages: readonly string[])
     saved.set(name, text);
     write(name, text);
   }
+  // The pages' own commands write these.
+  for (const [, name] of blocks.flatMap(({ text }) => [...text.matchAll(/ new scenario (\S+)/g)]))
+    saved.set(`${name}.yaml`, STARTER_SCENARIO);
   for (const { before, text } of blocks) {
     const names = copyNames(before);
     if (names !== undefined) write(names.copy, stringify({ ...parse(saved.get(names.original)), ...parse(text) }));

@@ -19,6 +19,7 @@ const LISTS: { readonly [prefix: string]: string } = {
   "src/scenario/compare.ts": "the rows of compare",
   "src/scenario/describe-compare.ts": "the rows of compare",
   "src/scenario/json-schema.ts": "the rows of compare",
+  "src/scenario/spelling.ts": "the display names, which the loader cannot import",
   "src/scenario/scenario-object.ts": "generated types",
   "src/run/result/result-changes.ts": "what earlier releases changed",
   "src/run/store/upgrade-run.ts": "what earlier releases stored",

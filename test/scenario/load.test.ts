@@ -199,7 +199,7 @@ protocols:
   });
 
   it.each<[{ readonly [key: string]: string }, string, string, ProblemDetails]>([
-    [{ topology: "" }, "1:1", "", { found: "nothing", expected: "topology or nodes.placement" }],
+    [{ topology: "" }, "3:1", "nodes.placement", { found: "nothing", expected: "topology or nodes.placement" }],
     [{ nodes: "nodes: { placement: grid }" }, "3:10", "nodes.placement", { found: "both" }],
     [{ nodes: "nodes: { gateways: 0 }" }, "3:20", "nodes.gateways", { found: "0", expected: "at least 1" }],
     [{ nodes: "nodes: { prefix: a/b }" }, "3:18", "nodes.prefix", { found: '"a/b"', expected: "32 letters" }],

@@ -69,10 +69,6 @@ it.each(["star", { kind: "star" }])("shows lines that run in place of the topolo
   expectRemedyToRun({ ...SITE, radio: undefined, nodes: { count: 2 } }, { topology });
 });
 
-it("shows lines that place a single node", () => {
-  expectRemedyToRun({ ...SITE, nodes: { count: 1 }, radio: "wifi", protocols: ["mqtt"] });
-});
-
 it("shows the names that a pattern stands for", () => {
   const withGroup = (who: string) => () => runText(stringify(SITE), [`nodes.groups=[{ name: floor, who: ${who} }]`]);
   const names = '["node-1","node-2"]';

@@ -290,6 +290,11 @@ describe("a log's columns", () => {
     for (const node of ["bed", "none"]) expect(pathsOf(logSite(`, node: ${node}`), options)).toEqual([]);
   });
 
+  it("come together with the unit of bare times", () => {
+    const files = { "log.csv": ["time,temp", ...rows.map((row, i) => `${60 * i},${row.split(",")[2]}`)].join("\n") };
+    expect(pathsOf(logSite(), { files })).toEqual(["sensor.timestamp", "sensor.value"]);
+  });
+
   it("are not asked for in a stored scenario", () => {
     const text = stringify({ ...logSite(), duration: "1 h", resolved: true });
     const read = createFileReader(optionsFor("timestamp,bed,value").files);

@@ -2,6 +2,7 @@
 
 import { DEFAULT_RADIO } from "../../../sim/radio/catalogue.ts";
 import { withAnswers } from "../answers.ts";
+import { COMPARED_ROWS } from "../describe-compare.ts";
 import type { FreeSettings } from "../description.ts";
 import { isWithin } from "../network-overrides.ts";
 import { splitPath } from "../overrides.ts";
@@ -24,7 +25,7 @@ export interface Finding {
 }
 
 /** What replaces a section without which no other could be checked. */
-const STAND_INS: FreeSettings = { radio: DEFAULT_RADIO, sensor: "vibration", protocols: ["mqtt"] };
+const STAND_INS: FreeSettings = { radio: DEFAULT_RADIO, sensor: "vibration", protocols: [COMPARED_ROWS[0]] };
 
 /**
  * Removes the setting that has an error; of a swept one, only the value at fault.

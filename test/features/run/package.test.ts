@@ -32,7 +32,7 @@ export const seedOf = (manifest: Manifest): number => manifest.seed;
 const [GUIDE_TEST, SWEEP_SAMPLE, SAMPLE] = read("docs/guides/library.md").match(/(?<=^```ts\n)[\s\S]*?(?=^```)/gm)!;
 
 /** The tutorial's scenario and its property-based test. */
-const [WAREHOUSE, WAREHOUSE_TEST] = ["yaml", "ts"].map(
+const [WAREHOUSE, WAREHOUSE_TEST] = ["yml", "ts"].map(
   (wanted) => codeBlocks(read("docs/tutorial.md")).find(({ language }) => language === wanted)!.text,
 );
 

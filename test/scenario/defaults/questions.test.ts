@@ -96,6 +96,9 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
   ],
   ["encoder", [TEXTS, "protocols: [resonance]"], false],
   ["duration", ["duration:"], false],
+  ["nodes.placement", ["nodes: { count: 1 }", "radio: { kind: ieee802154, listening: lpl }"], false],
+  ["sensor.every", ["sensor: { kind: episodes, episode: { every: 1 h, lasts: 5 min } }"], false],
+  ["traffic.size", ["sensor:", "traffic: { kind: poisson, every: 1 min }"], false],
 ];
 
 describe.each(CASES)("the question of %s, for %j", (path, lines, isSearched) => {

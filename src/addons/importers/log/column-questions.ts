@@ -8,6 +8,7 @@ import { printable } from "../../../../reports/terminal-text.ts";
 import type { ColumnChoice, ColumnQuestion } from "../../../input/log/column-question.ts";
 import { findNodeColumn } from "../../../input/log/find-node-column.ts";
 import { NONE } from "../../../input/log/log-hints.ts";
+import { UnitlessTimeError } from "../../../input/log/time-column.ts";
 import type { Importers, SensorColumnQuestion } from "../../addon.ts";
 import { isLineFormat } from "../../recordings/models/api.ts";
 import { holdsReadings } from "./column-content.ts";
@@ -19,6 +20,7 @@ interface WrittenColumns {
   readonly timestamp: string | undefined;
   readonly value: string | undefined;
   readonly node: string | undefined;
+  readonly event: string | undefined;
 }
 
 /** By kind of sensor, the setting that names its column of values. Its default is its own name. */
@@ -35,11 +37,20 @@ export const askColumns: Importers["askColumns"] = (sensor, open) => {
   const key = VALUE_KEYS[String(sensor.kind)];
   if (key === undefined || typeof sensor.file !== "string" || sensor.format !== undefined) return [];
   const { log, sha256 } = open(sensor.file);
-  const written = { timestamp: sensor.timestamp, value: sensor[key], node: sensor.node } as WrittenColumns;
+  const written = {
+    timestamp: sensor.timestamp,
+    value: sensor[key],
+    node: sensor.node,
+    event: sensor.event,
+  } as WrittenColumns;
   return asked.get(JSON.stringify([sha256, key, written]), () => {
     try {
       return findQuestions(log, baseName(sensor.file as string), key, written);
     } catch (error) {
+      if (error instanceof UnitlessTimeError) {
+        const choices = Object.entries(error.answers!).map(([name, about]) => ({ name, about }));
+        return [{ setting: "timestamp", text: `${printable(error.cause)}. Which is it?`, choices }];
+      }
       // The sensor reads the log next, and names what is wrong with it.
       if (error instanceof SettingError) return [];
       throw error;
@@ -56,7 +67,13 @@ function findQuestions(log: LogText, fileName: string, key: string, written: Wri
   const hints = { value, node: written.node === NONE ? null : written.node, metric: null, event: null };
   const { questions, values, unread, timesUs } = assignRoles(log, logTable, hints, fileName);
   const choicesOf = (flag: ColumnQuestion["flag"]) => questions.find((question) => question.flag === flag)?.choices;
-  const evident = written.node === undefined ? findNodeColumn(unread, timesUs) : undefined;
+  const evident =
+    written.node === undefined
+      ? findNodeColumn(
+          unread.filter(({ name }) => name !== written.event),
+          timesUs,
+        )
+      : undefined;
   const names = evident && new Set(evident.cells).size > 1 ? [evident.name] : [];
   // A column of the other type, or that of the nodes, cannot be meant.
   const suits = ({ name }: ColumnChoice): boolean =>

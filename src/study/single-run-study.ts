@@ -23,7 +23,6 @@ export function runAsStudy(result: RunResult): Study {
     ...(result.radioRate && { radioRate: result.radioRate }),
     ...(result.textEncoder && { textEncoder: result.textEncoder }),
     ...(result.hasIdealChannel && { hasIdealChannel: true }),
-    ...(result.hasTestAlarms && { hasTestAlarms: true }),
     ...(result.derived && { derived: result.derived }),
     ...(hardware && { hardware }),
     ...(result.hasTexts && { hasTexts: true }),

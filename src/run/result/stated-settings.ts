@@ -6,7 +6,6 @@ import { C_PER_MAH } from "../../../models/base/units.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { findRules } from "../../scenario/custom-kinds.ts";
-import { isTestedFault, testAlarmsOf } from "../../scenario/defaults/test-alarms.ts";
 import { findProtocol, isResonance, profileOf } from "../../scenario/protocol-profile.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { valueAt } from "../../scenario/shape.ts";
@@ -51,8 +50,6 @@ export interface SharedSettings {
   readonly textEncoder?: string;
   /** Present if nodes have positions, and a channel without shadowing, fading or added loss. */
   readonly hasIdealChannel?: true;
-  /** Present if the written site raises test alarms, which then count in its figures. */
-  readonly hasTestAlarms?: true;
 }
 
 function soleValue(values: readonly (string | undefined)[]): string | undefined {
@@ -60,8 +57,7 @@ function soleValue(values: readonly (string | undefined)[]): string | undefined 
 }
 
 /** Reads them from the whole scenario, since a sweep's job may hold only some of its protocols. */
-export function findSharedSettings(settings: Settings): SharedSettings {
-  const { radio, encoder, sensor, protocols, channel, topology, audience, faults = [] } = settings;
+export function findSharedSettings({ radio, encoder, sensor, protocols, channel, topology }: Settings): SharedSettings {
   const entries = Object.values(protocols);
   const radios = entries.map((entry) => (entry.radio ?? radio) as Settings["radio"]);
   const radioRate = soleValue(radios.map((radio) => findRadio(radio.kind)?.statedRate?.(radio)));
@@ -70,13 +66,10 @@ export function findSharedSettings(settings: Settings): SharedSettings {
     .map((entry) => valueAt(entry, ["encoder"]) ?? encoder);
   const textEncoder = (sensor.kind as string) === "text" && soleValue(encoders.map(encoderName));
   const hasIdealChannel = topology === undefined && channel !== undefined && isIdeal(channel);
-  const tests = testAlarmsOf(audience);
-  const hasTestAlarms = tests !== undefined && (tests.at !== undefined || faults.some(isTestedFault));
   return {
     ...(radioRate && { radioRate }),
     ...(textEncoder && { textEncoder }),
     ...(hasIdealChannel && { hasIdealChannel }),
-    ...(hasTestAlarms && { hasTestAlarms }),
   };
 }
 

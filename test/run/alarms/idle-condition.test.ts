@@ -72,8 +72,8 @@ async function answerWith(changes, also?) {
   const [site] = await fc.sample(arbitrarySite, { seed: 1, numRuns: 1 });
   const verdict = { require: ["pdr >= 1 %"], mayMiss: "100 %", ...(also && { also }) };
   const scenario = { ...site, faults: [], protocols: { "mqtt-sn": { delta: 1 } }, verdict, ...changes };
-  const { report, study } = await sweep(scenario, { seeds: 2, workers: 1 });
-  return { isLost: JSON.stringify(report).includes("never arrives"), hasTestAlarms: study.hasTestAlarms };
+  const { report } = await sweep(scenario, { seeds: 2, workers: 1 });
+  return { isLost: JSON.stringify(report).includes("never arrives") };
 }
 
 it("an alarm that a required condition loses is named, although no limit concerns its delay", async () => {
@@ -81,6 +81,6 @@ it("an alarm that a required condition loses is named, although no limit concern
   expect(await answerWith({}, { idle: IDLE })).toEqual({ isLost: false });
 });
 
-it("a result states that its figures include test alarms", async () => {
-  expect(await answerWith({ faults: OUTAGE })).toEqual({ isLost: true, hasTestAlarms: true });
+it("so is one that a fault of the written site loses", async () => {
+  expect(await answerWith({ faults: OUTAGE })).toEqual({ isLost: true });
 });

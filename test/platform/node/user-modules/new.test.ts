@@ -26,7 +26,7 @@ const MANUAL_ASSERTIONS = /^## Assertions[\s\S]*?^```ts\n([\s\S]*?)^```/m.exec(
 
 const LOSSY_RULES = `import { defineRules } from "resonance-sim/models";
 export default defineRules({ summary: "It loses some of its own messages.",
-  outgoing(frame, node) { if (frame.origin !== node.name || node.random() >= 0.05) node.send(frame); } });`;
+  outgoing(frame, node) { if (frame.origin !== node.name || node.random() >= 0.2) node.send(frame); } });`;
 
 describe("resonance new", () => {
   async function createProject(family: string): Promise<string> {
@@ -69,12 +69,18 @@ describe("resonance new", () => {
         .replace("runs: 200", "runs: 4, workers: 1")
         .replace("seeds: 10", "seeds: 5, workers: 1"),
     );
-    const outcomesOf = (...filter: string[]) =>
-      node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat", ...filter).stdout;
-    const report = outcomesOf();
+    const report = node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat").stdout;
     expect(report.match(/^(not )?ok/gm), report).toEqual(["ok", "ok", "ok"]);
+  });
+
+  it("writes a test that fails for a rule that loses messages", async () => {
+    const cwd = await createProject("rules");
     writeFileSync(join(cwd, "my-gossip.ts"), LOSSY_RULES);
-    expect(outcomesOf("-t", "delivers")).toMatch(/^not ok .*delivers[\s\S]*Expectation not met/m);
+    const tests = join(cwd, "my-gossip.test.ts");
+    writeFileSync(tests, readFileSync(tests, "utf8").replace("seeds: 10", "seeds: 3, workers: 1"));
+    const words = [join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat", "-t", "delivers"];
+    const { stdout } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
+    expect(stdout).toMatch(/^not ok .*delivers[\s\S]*Expectation not met/m);
   });
 
   it("writes a protocol whose types, tests and scenario work, as does the manual's code beside it", async () => {

@@ -167,7 +167,10 @@ function readClaim(claim: string): Claim | ExpectationError {
   // Both sides are nominal values, so that they are of one kind.
   const { atWorst: _, ...nominal } = metric;
   const parsed = buildClaim(nominal, comparison, relative.amount ?? zeroOf(metric, name), name);
-  if ("expected" in parsed) return parsed;
+  if ("expected" in parsed)
+    return value.endsWith("%")
+      ? { ...parsed, hint: `for a share of its value, write a factor, as in 0.98 * ${relative.reference.name}` }
+      : parsed;
   const signed = { ...parsed, limit: relative.sign * parsed.limit, reference: relative.reference };
   return bestError(signed, claim) ?? signed;
 }

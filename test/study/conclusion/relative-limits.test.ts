@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { checkExpectations } from "../../../src/run/expect/check.ts";
 import { parseExpectations, readExpectation } from "../../../src/run/expect/parse-expectation.ts";
 import { verdictErrors } from "../../../src/run/expect/parse-verdict.ts";
+import { InputError } from "../../../src/run/input-error.ts";
 import { compareStudy } from "../../../src/study/comparison.ts";
 import { judgeCondition } from "../../../src/study/conclusion/conditions.ts";
 import {
@@ -13,7 +14,7 @@ import {
   seedsToDecide,
   toConclusion,
 } from "../../../src/study/conclusion/index.ts";
-import { selectProtocols } from "../../../src/study/protocol-selection.ts";
+import { selectionOverrides, selectProtocols } from "../../../src/study/protocol-selection.ts";
 import { assertProperty, reach } from "../../support/properties.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { studyOf } from "./made-study.ts";
@@ -89,6 +90,9 @@ expect: [${GATE}]`);
     expect(scenario.settings.verdict.require).toEqual([GATE]);
     const kept = (...names) => selectProtocols(scenario, names).settings.expect;
     expect([kept("lazy", "stock"), kept("lazy"), kept("stock")]).toEqual([[GATE], [], []]);
+    const select = (name) => () => selectionOverrides(selectProtocols(scenario, [name]), "s.yaml");
+    expect(select("lazy")).toThrow(InputError);
+    expect(select("stock")).not.toThrow();
   });
 });
 

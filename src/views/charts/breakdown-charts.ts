@@ -18,13 +18,13 @@ import {
 } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
 import { printable } from "../../../reports/terminal-text.ts";
+import { findCurrentPerJ } from "../../run/energy/first-depleted-node.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
 import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
 import { ignoresBatteries, poseQuestion } from "../../study/conclusion/index.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import { hasFollowedLife } from "../conclusion/life-notes.ts";
-import { rowsByLifetime } from "./lifetimes.ts";
 
 // Generic stacked-bar chart with one bar per protocol. Name and total go above the bar, so long names get the full width.
 
@@ -164,24 +164,19 @@ const STATES: readonly (readonly [keyof EnergyByState, string])[] = [
 ];
 
 /**
- * The mean power by state of each protocol's first node to die; `undefined` unless all have one that outlives the warm-up. Energy would be
- * the same for all nodes that empty their batteries.
+ * The mean current by state of each protocol's first node to die, which adds up to that of the table; `undefined` unless all have one.
+ * Energy would be the same for all nodes that empty their batteries.
  */
-function firstToDieBars(result: RunResult, nodes: RunTables["nodes"], states: typeof STATES): Bar[] | undefined {
-  const rows = rowsByLifetime(nodes, result.protocols);
-  const bars: Bar[] = [];
-  for (const protocol of Object.keys(result.protocols)) {
-    const row = rows.get(protocol)?.[0];
-    if (row === undefined) return undefined;
-    const aliveS = (Number.isNaN(nodes.diedS[row]) ? result.durationS : nodes.diedS[row]) - (result.warmupS ?? 0);
-    if (aliveS <= 0) return undefined;
-    bars.push({ protocol, values: states.map(([state]) => orZero(nodes[`${state}J`][row]) / aliveS) });
-  }
-  return bars;
+function firstToDieBars(result: RunResult, states: typeof STATES): Bar[] | undefined {
+  const bars = Object.entries(result.protocols).map(([protocol, { firstBattery, metrics }]) => {
+    const perJ = firstBattery && findCurrentPerJ(firstBattery, metrics.meanCurrentA);
+    return perJ ? { protocol, values: states.map(([state]) => orZero(firstBattery.drainJ![state]) * perJ) } : undefined;
+  });
+  return bars.every((bar) => bar !== undefined) ? bars : undefined;
 }
 
 /** Charts energy by hardware state, one bar per protocol: of the first node to die if lifetime is the objective, otherwise of all. */
-export function energyChart(result: RunResult, { nodes }: RunTables): Chart | undefined {
+export function energyChart(result: RunResult): Chart | undefined {
   const hasParts = Object.values(result.protocols).some(({ metrics }) => orZero(metrics.energyByStateJ.parts) > 0);
   const states = STATES.filter(([state]) => state !== "parts" || hasParts);
   // An accelerator's work is booked as the processor's.
@@ -193,7 +188,7 @@ export function energyChart(result: RunResult, { nodes }: RunTables): Chart | un
   if (bars.every(({ values }) => values.every((value) => value === 0))) return undefined;
   const study = runAsStudy(result);
   const isLifetime = poseQuestion(study).objective.metric === LIFETIME;
-  const firstToDie = isLifetime ? firstToDieBars(result, nodes, states) : undefined;
+  const firstToDie = isLifetime ? firstToDieBars(result, states) : undefined;
   const drawn = firstToDie ?? bars;
   const [totalTitle, totalText] = ignoresBatteries(study)
     ? ["energy without communication", "No radio was simulated, so sending and receiving cost nothing here."]
@@ -206,11 +201,11 @@ export function energyChart(result: RunResult, { nodes }: RunTables): Chart | un
     partTitle: "state",
     parts: states.map(([state, name]) => (state === "cpu" && hasAccelerator ? `${name} and accelerator` : name)),
     range: COLOUR_RANGE.states,
-    valueTitle: firstToDie ? "mean power of the first node to die" : totalTitle,
-    unit: firstToDie ? "W" : "J",
+    valueTitle: firstToDie ? "mean current of the first node to die" : totalTitle,
+    unit: firstToDie ? "A" : "J",
     description: joinSentences(
       firstToDie
-        ? `Each protocol's first node to die, which sets the network lifetime${hasFollowedLife(study) ? "; its power is that of the ordinary run, not of its whole life" : ""}.`
+        ? `Each protocol's first node to die, which sets the network lifetime${hasFollowedLife(study) ? "; its current is that of the ordinary run, not of its whole life" : ""}.`
         : totalText,
       isDrawn("idleListening")
         ? "The grey part of a bar is idle listening: the cost of staying ready to receive while no frame arrives."

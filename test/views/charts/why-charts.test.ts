@@ -62,17 +62,15 @@ it("the alignment curve crosses 95 % at alignTimeS", () => {
   expect(alignedShare.at(-1)).toBe(metrics.alignedShare);
 });
 
-it("in a tie, the energy chart and the ring describe the node that the result names", () => {
+it("in a tie, the ring marks the node that the result names", () => {
   const [[name, own]] = Object.entries(result.protocols);
   const nodes = structuredClone(tables.nodes);
   const row = nodes.protocol.lastIndexOf(name);
   const node = nodes.node[row];
   nodes.lifeDays.fill(3652.5);
-  nodes.sleepJ[row] = 600;
   const protocols = { [name]: { ...own, firstBattery: { node } } };
   const named = { ...result, protocols, warmupS: 0, verdict: { by: "max lifetime" } };
   const layersOf = (chart) => chart(named, { ...tables, nodes }).spec.layer;
-  expect(layersOf(energyChart)[0].data.values[0].value).toBe(0.5);
   expect(layersOf(mapChart).map(({ data }) => data?.values)).toContainEqual([
     expect.objectContaining({ protocol: name, node }),
   ]);
@@ -89,27 +87,8 @@ it("without `firstBattery`, the map marks the first node to die, even among too 
   expect(buildMapData(made)!.firstToDie).toMatchObject([{ node: made.nodes.node[hidden] }]);
 });
 
-it("the energy is that of the first node to die only if lifetime is the objective", () => {
-  const [[name, { metrics }]] = Object.entries(result.protocols);
-  // Older results do not name that node.
-  const older = structuredClone(result);
-  for (const one of Object.values(older.protocols)) delete one.firstBattery;
-  const sleepBy = (by: string, nodes: typeof tables.nodes) =>
-    Reflect.get(energyChart({ ...older, warmupS: 200, verdict: { by } }, { ...tables, nodes })!.spec, "layer")[0].data
-      .values[0].value;
-  const nodes = structuredClone(tables.nodes);
-  const row = nodes.protocol.lastIndexOf(name);
-  nodes.lifeDays[row] = 0.001;
-  nodes.sleepJ[row] = 500;
-  expect(sleepBy("max lifetime", nodes)).toBe(0.5);
-  nodes.diedS[row] = 300;
-  expect(sleepBy("max lifetime", nodes)).toBe(5);
-  expect(sleepBy("energy", nodes) / metrics.energyByStateJ.sleep).toBeCloseTo(1, 2);
-});
-
 it("the energy chart names the accelerator only where one works", () => {
-  const partsOf = (one: typeof result) =>
-    Reflect.get(energyChart(one, tables)!.spec, "layer")[0].encoding.color.scale.domain;
+  const partsOf = (one: typeof result) => Reflect.get(energyChart(one)!.spec, "layer")[0].encoding.color.scale.domain;
   const plain = structuredClone(result);
   for (const { metrics } of Object.values(plain.protocols)) Reflect.set(metrics, "acceleratorJ", null);
   expect(partsOf(result)).toContain("processor and accelerator");

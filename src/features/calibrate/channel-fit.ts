@@ -7,7 +7,6 @@
  *    bound on its path loss.
  * Weak priors keep the fit finite on few links.
  */
-import { setAndReturn } from "../../../models/base/set-and-return.ts";
 import { sumOf } from "../../../models/base/sums.ts";
 import type { FittedChannel } from "./fragment.ts";
 import { around } from "./intervals.ts";
@@ -54,7 +53,7 @@ export function fitChannel(links: readonly MeasuredLink[], site: TestSite): Fitt
   const totals = links.map((link) => {
     const own = [...totalsOf(link, site).values()];
     const key = own.map((totals) => Object.values(totals)).join();
-    return distinct.get(key) ?? setAndReturn(distinct, key, own);
+    return distinct.getOrInsert(key, own);
   });
   const { freeSpaceDb, widthDb } = site.radioOf(links[0].samples[0]);
   const { hasLosses, signal, kind, diagnostics } = site.measurements;

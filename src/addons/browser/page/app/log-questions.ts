@@ -18,6 +18,8 @@ export function createQuestionForm(
   onAnswers: (answers: FormValues) => void,
 ): HTMLFormElement {
   const fields = questions.map(createQuestionField);
+  // Later answers can wait, but without the first one nothing would happen.
+  fields[0].element.querySelector("select")!.required = true;
   const form = make(
     "form",
     { class: "log-questions" },

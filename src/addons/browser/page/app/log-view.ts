@@ -71,11 +71,13 @@ export function mountLogView(
         form.hidden = true;
         if (answer.questions === undefined) showErrors(answer.problems);
         else questions.append(createQuestionForm(answer.questions, onAnswers));
+        container.scrollIntoView({ block: "start" });
       }
       parseDetails.handleResponse(answer);
     });
   };
   formatFields.element.addEventListener("change", inspect);
+  form.addEventListener("input", () => advice.stop());
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const { unit } = formatFields.values;

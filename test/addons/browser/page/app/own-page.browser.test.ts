@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { encodeShareLink } from "../../../../../src/addons/browser/page/ask/share-link.ts";
 import { called } from "../../../../cli/call.ts";
 import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
@@ -248,9 +249,12 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     // Logs come last, because opening one stops the scenarios' simulations.
     for (const example of examples.toReversed()) {
       await example.click();
-      const title = page.locator(".log-shown h2", { hasText: (await example.textContent())! });
-      await title.waitFor(LONG_WAIT);
-      const isScenario = (await example.getAttribute("data-name"))!.endsWith(".yaml");
+      const name = (await example.getAttribute("data-name"))!;
+      const isScenario = name.endsWith(".yaml");
+      const title = isScenario
+        ? parse(readFileSync(join("scenarios", name), "utf8")).title
+        : await example.textContent();
+      await page.locator(".log-shown h2", { hasText: title }).waitFor(LONG_WAIT);
       await page.waitForSelector(isScenario ? ".film-map" : ".log-form", LONG_WAIT);
       expect(await page.textContent(".log-shown")).not.toContain("does not include");
     }

@@ -1,9 +1,7 @@
 /** Notes on a recommendation's certainty and what would change it, one sentence each. */
 
-import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import { count } from "../../../../models/base/number-format.ts";
 import { joinList } from "../../../../models/base/text-format.ts";
-import { US_PER_S } from "../../../../models/base/units.ts";
 import { commonFaults } from "../../../features/variations/index.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { attributeSavings, EQUIVALENCE_MARGIN, isSettled } from "../../../study/conclusion/index.ts";
@@ -13,7 +11,6 @@ import { formatSeeds } from "../../../views/protocols/metric-text.ts";
 import { describeSilentNodes } from "../../importers/api.ts";
 import { boardCaveats } from "./assumptions.ts";
 import type { AdviceResult } from "./index.ts";
-import { isWithin, partsLengthUs, relativeActivity } from "./log-parts.ts";
 import { findLossyThreshold, lossyThresholdText } from "./lossy-threshold.ts";
 import { type AdviceQuestion, namesNoAlarm } from "./question.ts";
 import { armLifetime } from "./radios/lifetime.ts";
@@ -23,8 +20,6 @@ import { crossValidatedMisses, MIN_ALARMS } from "./thresholds.ts";
 
 const NO_EVENTS_NOTE =
   "The log marks no events, so the cost of suppression is not known and every message should be sent. Name the event column with --event.";
-const NO_ALARM_NOTE =
-  "No alarm is named, so the filters suppress only noise. To try coarser ones, give a limit with --alarm.";
 
 /** Lists the notes, most important first: a terminal shows only those that fit one screen. */
 export function adviceHints(advice: AdviceResult): readonly string[] {
@@ -34,10 +29,12 @@ export function adviceHints(advice: AdviceResult): readonly string[] {
   const lossy = findLossyThreshold(advice);
   return [
     ...(question.isWithoutEvents ? [NO_EVENTS_NOTE] : []),
-    ...(namesNoAlarm(question) ? [NO_ALARM_NOTE] : []),
+    ...coarseEncoderNotes(question),
+    ...(namesNoAlarm(question)
+      ? [`No alarm is named, so ${onlyNoise(question)}. To try coarser ones, give a limit with --alarm.`]
+      : []),
     ...(question.traffic ?? []),
     ...describeSilentNodes(namedSeries).map((note) => `${note}.`),
-    ...coverageNotes(advice),
     ...validationNotes(advice),
     ...sensitivityNotes(advice, false),
     ...boardCaveats([world]).slice(0, 1),
@@ -51,6 +48,21 @@ export function adviceHints(advice: AdviceResult): readonly string[] {
     ...sensitivityNotes(advice, true),
   ];
 }
+
+/** Says so if the log's range, and not its noise or its alarms, sets Resonance's threshold. */
+function coarseEncoderNotes(question: AdviceQuestion): readonly string[] {
+  const finest = thresholdParameter(question, "resonance")?.trials?.[0]?.delta;
+  const others = thresholdParameter(question, "mqtt-sn")?.deltas?.[0];
+  if (question.isTextLog || finest === undefined || others === undefined || finest <= others) return [];
+  const { sensorUnit } = question;
+  const amount = (delta: number): string => (sensorUnit === undefined ? `${delta}` : `${delta} ${sensorUnit}`);
+  return [
+    `Resonance's encoder must cover the log's whole range, so its filter starts at ${amount(finest)}, and the others at ${amount(others)}.`,
+  ];
+}
+
+const onlyNoise = (question: AdviceQuestion): string =>
+  `the ${coarseEncoderNotes(question).length > 0 ? "other " : ""}filters suppress only noise`;
 
 /** What report by exception gains with one and the same protocol, where that is certain. */
 function filteringNotes({ conclusion }: AdviceResult): readonly string[] {
@@ -71,7 +83,7 @@ function validationNotes({ question, best, adviceFor, isUnconfirmed }: AdviceRes
   }
   const alarms = readings.alarms.length;
   if (alarms === 0)
-    return ["The log never reaches the alarm, so the miss rate is not known, and the filters suppress only noise."];
+    return [`The log never reaches the alarm, so the miss rate is not known, and ${onlyNoise(question)}.`];
   if (alarms === 1) return ["The log has a single alarm, so the miss rate may not generalise."];
   const [first] = best;
   const delta = first && adviceFor(first).delta;
@@ -94,26 +106,6 @@ export function noFaultsNote({ broken, missing, isInterim, study }: AdviceResult
   if (!isLong) return ["Faults: none was simulated; that needs a log of more than two hours."];
   const why = broken === undefined ? "no time was left to simulate any" : "none was simulated";
   return [`Faults: ${why}. \`resonance sweep scenario.yaml --faults\` simulates them.`];
-}
-
-/** Activity ratio beyond which projected lifetimes are biased. Our choice. */
-const MAX_ACTIVITY_RATIO = 1.1;
-
-function coverageNotes({ parts, question }: AdviceResult): readonly string[] {
-  const { readings, holdoutFromUs, signal } = question;
-  const { durationUs, series, alarms } = readings;
-  if (parts === undefined) return [];
-  if (parts.length === 1 && parts[0][0] === holdoutFromUs && parts[0][1] >= durationUs) return [];
-  const included = alarms.filter(({ startUs }) => isWithin(parts, startUs)).length;
-  const which = included === alarms.length ? "all of its" : `${count(included)} of its ${count(alarms.length)}`;
-  const [simulated, whole] = [partsLengthUs(parts), durationUs].map((us) => formatCoarseDuration(us, US_PER_S));
-  const note = `Simulated ${simulated} of the log’s ${whole}${alarms.length === 0 ? "" : `, with ${which} alarms`}.`;
-  const factor = series.length === 0 ? 1 : relativeActivity(parts, readings, signal.noise);
-  if (factor > MAX_ACTIVITY_RATIO)
-    return [`${note} These parts are busier than the rest, so lifetimes are underestimated.`];
-  if (factor < 1 / MAX_ACTIVITY_RATIO)
-    return [`${note} These parts are quieter than the rest, so lifetimes are overestimated.`];
-  return [note];
 }
 
 /** How many nodes need mains power. */

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
+import { levelFilters } from "../../../../src/addons/advise/logs/level-filter.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { logOf, wave } from "../../../support/reading-logs.ts";
@@ -53,6 +54,14 @@ it("lets events widen neither the other rows' deadband nor the scale of the erro
   expect(codesOf(await run(file, "--set", "encoder={ kind: level-hdc, range: [41, 55] }"))).toContain(
     "outside-encoder-range",
   );
+});
+
+it("offers advise no threshold that Resonance's encoder would widen", async () => {
+  const file = await draft("levels", glitchy, "--far-readings", "events");
+  const { compare: _, ...world } = parse(readFileSync(file, "utf8"));
+  const filterFor = levelFilters(world, undefined, { file, seed: undefined, set: [] });
+  expect(filterFor(0.5)).toBeUndefined();
+  expect(filterFor(20)).toBeDefined();
 });
 
 const SITE = `nodes: { count: 1 }

@@ -31,7 +31,7 @@ describe("a text log on the command line", () => {
   it("is summarised by validate", async () => {
     const { stdout } = await called("validate", scenario);
     expect(stdout).toContain(
-      "log.csv: 4 messages of 2 nodes in 3 different texts, 2 of them about events; the first is “All well”.",
+      "log.csv: 4 messages of 2 nodes in 3 different texts over 5 min, 2 of them about events; the first is “All well”.",
     );
     expect(JSON.parse((await called("validate", scenario, "--json")).stdout).messages).toMatchObject({
       rows: 4,

@@ -154,7 +154,7 @@ protocols: { send-all: }
   });
 
   it("writes a relocatable result folder whose manifest records the provenance", async () => {
-    const rows = Array.from({ length: 60 }, (_, i) => `${i * 10},${i % 7}`);
+    const rows = Array.from({ length: 60 }, (_, i) => `${new Date(i * 10_000).toISOString()},${i % 7}`);
     const csv = `timestamp,value\n${rows.join("\n")}\n`;
     const windows = temporary.write("windows.json", '[["1970-01-01 00:01:00", "1970-01-01 00:02:00"]]');
     const readings = temporary.write("readings.csv", csv);
@@ -259,11 +259,11 @@ describe("validate", () => {
   it("summarises a file of readings, and gives the same warnings as a run", async () => {
     const rows = ["0,3", "10,5.5", "nonsense,1", "20,-2", "30,4", "90,1"];
     const readings = temporary.write("few.csv", `timestamp,value\n${rows.join("\n")}\n`);
-    const set = `sensor={kind: csv, file: ${readings}}`;
+    const set = `sensor={kind: csv, file: ${readings}, timestamp: timestamp (s)}`;
     const { code, stdout, stderr } = await called("validate", file, "--set", set, "--set", "sweep=null");
     const summary =
       "few.csv: 5 readings of value in Hz over 1 min 30 s, one every 10 s; first 3 at 0 s, last 1 at 90 s; from -2 to 5.5. 1 reading missing or unreadable.";
-    const roles = 'Times (sensor.timestamp, sensor.format.time): "timestamp" as any.';
+    const roles = 'Times (sensor.timestamp, sensor.format.time): "timestamp" as elapsed-s.';
     expect([code, withoutDerived(stdout)]).toEqual([0, `${summary}\n${roles}\n${file} can be run.\n`]);
     expect(stderr).toMatch(/^Warning: few\.csv: 1 unreadable row left out \(line 4\)\./m);
     const asJson = JSON.parse((await called("validate", file, "--json", "--set", set)).stdout);

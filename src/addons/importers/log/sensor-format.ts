@@ -32,14 +32,23 @@ const CACHE_MAX = 64;
 
 /**
  * Returns `sensor.format`, and a signal's time column, if they are needed and missing.
+ * @param isStored a stored log of messages without a format was read with the default one, which stays
  * @throws SettingError if the log is unreadable or its format ambiguous
  */
-export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Importers["detectFormat"]>[1]) {
+export function detectSensorFormat(
+  sensor: SensorSettings,
+  open: Parameters<Importers["detectFormat"]>[1],
+  isStored = false,
+) {
   if (!(hasKind(sensor, "csv") || hasKind(sensor, "windows") || readsTextLog(sensor)) || sensor.format !== undefined)
     return undefined;
   const file = [sensor.file].flat()[0];
   const { log, sha256 } = open(file);
-  const key = JSON.stringify([sha256, sensor.kind === "csv" ? [sensor.timestamp, sensor.value, sensor.node] : sensor]);
+  const key = JSON.stringify([
+    sha256,
+    isStored,
+    sensor.kind === "csv" ? [sensor.timestamp, sensor.value, sensor.node] : sensor,
+  ]);
   if (!found.has(key)) {
     if (found.size >= CACHE_MAX) found.clear();
     found.set(
@@ -47,7 +56,7 @@ export function detectSensorFormat(sensor: SensorSettings, open: Parameters<Impo
       sensor.kind === "csv"
         ? detectFormat(sensor, log)
         : sensor.kind === "text"
-          ? detectTextFormat(sensor, log)
+          ? detectTextFormat(sensor, log, isStored)
           : detectSignal(log, baseName(file), sensor),
     );
   }
@@ -105,7 +114,11 @@ function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogTex
 }
 
 /** Gives no format if the default one serves, or none does; the sensor then names the setting at fault. */
-function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, log: LogText): DetectedSettings {
+function detectTextFormat(
+  { file, timestamp, text: value, node }: TextSettings,
+  log: LogText,
+  isStored: boolean,
+): DetectedSettings {
   const fileName = baseName(file);
   let isReadable = false;
   try {
@@ -126,10 +139,12 @@ function detectTextFormat({ file, timestamp, text: value, node }: TextSettings, 
       metric: null,
     });
     // The default format would take a date in digits, or an elapsed time, for Unix time.
-    return isReadable && !/^(?:log|compact|elapsed-.*)$/.test(detected.format.time) ? UNDETECTED : toSettings(detected);
+    const { time } = detected.format;
+    const isMisread = time === "log" || time === "compact" || (time.startsWith("elapsed") && !isStored);
+    return isReadable && !isMisread ? UNDETECTED : toSettings(detected);
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
-    if (isReadable && !forbidsDefault(error)) return UNDETECTED;
+    if (isReadable && (isStored || !forbidsDefault(error))) return UNDETECTED;
     if (error instanceof OpenQuestionsError || forbidsDefault(error)) throw toSettingError(error);
   }
   // If a column is misnamed, the file's own format lets the sensor list the right ones.

@@ -2,6 +2,8 @@
 import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { toLogText } from "../../../../models/data/table/sample.ts";
+import { detectSensorFormat } from "../../../../src/addons/importers/log/sensor-format.ts";
 import { inspectTextLog } from "../../../../src/addons/importers/log/text-log-summary.ts";
 import { remainingChoices, toAnswer } from "../../../../src/input/log/column-question.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";
@@ -38,6 +40,16 @@ it("asks for the unit of bare times in a named column, and gives the span of mes
     timestamp: ["s", "ms", "us", "ns", "min", "h", "d"].map((unit) => `column 1 (${unit})`),
   });
   expect(inspectTextLog(messagesOf(text, { ...roles, timestamp: "column 1 (us)" })).spanS).toBe(1800);
+});
+
+it("reads a scenario's messages in the unit of their heading, and asks without one, unless the scenario is stored", () => {
+  const detect = (timestamp, isStored) => {
+    const log = toLogText(`${timestamp},text\n0,Started\n1500,Door open\n4000,Door shut\n`);
+    return detectSensorFormat({ kind: "text", file: "a.csv", timestamp, text: "text" }, () => ({ log }), isStored);
+  };
+  expect(detect("time (ms)", false).format.time).toBe("elapsed-ms");
+  expect(() => detect("time", false)).toThrow(expect.objectContaining({ path: "timestamp" }));
+  expect([detect("time (ms)", true), detect("time", true)]).toEqual([undefined, undefined]);
 });
 
 it("takes no lone letter for a unit", () => {

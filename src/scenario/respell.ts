@@ -298,6 +298,12 @@ export function parseRespelt(input: string | Uint8Array, file: string): YamlResu
   return applyEdits(yaml, paths, file);
 }
 
+/** A scenario's text in the one spelling. Invalid YAML stays as it is. */
+export function respellText(text: string): string {
+  const yaml = parseRespelt(text, "");
+  return yaml.ok ? yaml.text : text;
+}
+
 /** Whether an override can add a row or a user's code, whose names the others then use. */
 export function definesNames(assignment: string): boolean {
   return NAMES_CODE.test(assignment) || /^protocols\.[^.=]+(\.kind)?=/u.test(assignment);

@@ -1,20 +1,21 @@
 /** Validates a page's run spec with the command line's scenario reader. */
 
-import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Request as FileRequest } from "../../../../platform/node/command.ts";
+import { toFileContent } from "../../../../platform/node/file-text.ts";
 import { completedLines, completeRefusal } from "../../../../platform/node/refusal.ts";
 import {
   type OpenedScenario,
   openLoaded,
   problemLines,
   type ReadFile,
+  readContent,
   setupProblem,
 } from "../../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../../run/base/setup-error.ts";
 import { parseScenario, ScenarioLoader } from "../../../../scenario/load.ts";
 import type { ScenarioProblem } from "../../../../scenario/problem.ts";
-import { parseRespelt } from "../../../../scenario/respell.ts";
+import { respellText } from "../../../../scenario/respell.ts";
 import { rewriteYaml } from "../../../../scenario/rewrite-yaml.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
@@ -62,7 +63,7 @@ export function createFileReader(files: RunSpec["files"] = {}): ReadFile {
   return (absolute) => {
     const text = texts.get(absolute);
     if (text === undefined) return { reason: "it was not included" };
-    return { text, sha256: createHash("sha256").update(text, "utf8").digest("hex") };
+    return readContent(Buffer.from(toFileContent(text)));
   };
 }
 
@@ -84,9 +85,8 @@ export function refuseProblems(problems: readonly ScenarioProblem[], completed?:
 
 /** The scenario's text with its overrides written into it. */
 export function textWithOverrides({ scenario, set = [], seed }: RunSpec): string {
-  const respelt = parseRespelt(scenario, DEFAULT_SCENARIO_NAME);
   return rewriteYaml(
-    respelt.ok ? respelt.text : scenario,
+    respellText(scenario),
     new ScenarioLoader(scenario, { file: DEFAULT_SCENARIO_NAME, set, ...(seed && { seed }) }).raw(),
   );
 }

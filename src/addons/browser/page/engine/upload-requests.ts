@@ -8,6 +8,7 @@ import { answerText } from "../../../../../reports/answer/terminal.ts";
 import { bestSettingOverrides } from "../../../../features/answer/best-settings.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
+import { respellText } from "../../../../scenario/respell.ts";
 import { rewriteYaml } from "../../../../scenario/rewrite-yaml.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";
 import type { ResultCache } from "../../../../study/store/memory-store.ts";
@@ -39,6 +40,7 @@ import type {
   UploadRequest,
   WithoutId,
 } from "../messages.ts";
+import { describeAdviceSubject } from "./advice-subject.ts";
 import { describeUploadedMesh } from "./describe-mesh.ts";
 import { parallelExecutor } from "./executor.ts";
 import { MemoryStageRunner, type RoundsOptions } from "./memory-rounds.ts";
@@ -79,7 +81,11 @@ export async function handleUploadRequest(
 function listScenarioFiles(text: string) {
   const request = { file: "scenario.yaml", set: [], seed: undefined };
   const { scenario, missing: names } = pageScenario(text, request, () => undefined) ?? { scenario: text, missing: [] };
-  return { scenario: names.length === 0 ? text : rewriteYaml(text, parse(scenario)), names };
+  if (names.length === 0) return { scenario: text, names };
+  // Only the paths change: the text keeps its `sweep` and `repeat`, and gains no seed.
+  const { seed: _, ...settings } = parse(scenario);
+  const respelt = respellText(text);
+  return { scenario: rewriteYaml(respelt, { ...parse(respelt), ...settings }), names };
 }
 
 function inspect({ name, text, hints }: UploadedLog): LogDescription {
@@ -134,8 +140,9 @@ async function advise({ log, input, unit }: AdviceRequest, respond: Respond, end
     end: end.signal,
     onProgress: createStepReporter((words) => respond({ kind: "doing", words })),
   });
+  const subject = describeAdviceSubject({ log, input }, question.drafted);
   const show = (advice: AdviceResult, about: Pick<AdviceView, "isFinal"> = {}): void =>
-    respond({ kind: "advised", ...toAdviceView(advice, log, runner), ...about });
+    respond({ kind: "advised", subject, ...toAdviceView(advice, log, runner), ...about });
   const result = await recommendProtocol(question, runner, { onFirst: show, onSoFar: show });
   show(result, { isFinal: !end.signal.aborted || isComplete(result) });
 }
@@ -164,7 +171,7 @@ function createStepReporter(report: (words: string) => void): RoundsOptions["onP
   };
 }
 
-function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStageRunner): AdviceView {
+function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStageRunner): Omit<AdviceView, "subject"> {
   // For a preview, the number of pending simulations would not describe its basis.
   const missing = advice.isUnconfirmed && advice.missing ? "it is not yet confirmed" : advice.missing;
   const { headline, sentences: notes, validation } = buildPageAdvice({ ...advice, missing });

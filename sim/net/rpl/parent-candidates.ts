@@ -27,6 +27,7 @@ const HALF_LIFE_US = 900_000_000;
 const FRESH_US = 600_000_000;
 
 interface Candidate {
+  readonly neighbour: number;
   rank: number;
   linkCost: number;
   signalStrengthDbm: number | undefined;
@@ -39,6 +40,8 @@ interface Candidate {
   losses: number;
   /** Since when it has been better than the parent; `Infinity` if it is not. */
   betterSinceUs: number;
+  /** Whether it is on the shortlist. */
+  isListed: boolean;
 }
 
 /** Presents one node's candidates to its objective. It is reused, so that an evaluation allocates nothing. */
@@ -74,15 +77,29 @@ export class ParentCandidates {
   private readonly objective: Objective;
   private readonly view: CandidateView;
   private readonly prefersFresh: boolean;
+  private readonly takesShortcuts: boolean;
   private readonly all = new Map<number, Candidate>();
+  /**
+   * Holds every candidate that gives a rank below {@link listedBelow}, which is what a new parent had to give at the last choice. A DIO
+   * seldom raises that bar, so a choice among hundreds of neighbours visits only these few.
+   */
+  private readonly shortlist: Candidate[] = [];
+  private listedBelow = 0;
   /** The node's lowest rank since it last joined. */
   private lowestRank = INFINITE_RANK;
 
   /**
    * @param prefersFresh whether the node probes {@link urgentTarget}, and so can wait for a fresh estimate
    * @param readCharge returns the share of the node's battery that is left
+   * @param takesShortcuts false to compare all candidates at each choice
    */
-  constructor(objective: Objective = MRHOF, prefersFresh = false, readCharge: () => number = () => 1) {
+  constructor(
+    objective: Objective = MRHOF,
+    prefersFresh = false,
+    readCharge: () => number = () => 1,
+    takesShortcuts = true,
+  ) {
+    this.takesShortcuts = takesShortcuts;
     this.prefersFresh = prefersFresh;
     this.objective = objective;
     this.view = new CandidateView(readCharge);
@@ -93,14 +110,19 @@ export class ParentCandidates {
     return this.view.isChargeRead;
   }
 
+  has(neighbour: number): boolean {
+    return this.all.has(neighbour);
+  }
+
   /**
    * Records a neighbour's advertised rank. A new neighbour is kept only if it is usable.
-   * @param linkCost initial link cost, used for a new neighbour
+   * @param linkCost the initial cost of a new neighbour's link
    * @returns the objective's rank increase
    */
   updateRank(neighbour: number, rank: number, linkCost: number, signalStrengthDbm?: number): number {
     const known = this.all.get(neighbour);
     const entry = known ?? {
+      neighbour,
       rank,
       linkCost,
       signalStrengthDbm,
@@ -109,6 +131,7 @@ export class ParentCandidates {
       transmissions: 0,
       losses: 0,
       betterSinceUs: Infinity,
+      isListed: false,
     };
     entry.rank = rank;
     entry.signalStrengthDbm = signalStrengthDbm;
@@ -138,7 +161,10 @@ export class ParentCandidates {
     const entry = this.all.get(neighbour);
     if (entry === undefined) return false;
     entry.losses = isAcknowledged ? 0 : entry.losses + 1;
-    if (entry.losses === this.objective.lossesMax) return this.all.delete(neighbour);
+    if (entry.losses === this.objective.lossesMax) {
+      if (entry.isListed) this.shortlist.splice(this.shortlist.indexOf(entry), 1);
+      return this.all.delete(neighbour);
+    }
     const oldCost = entry.linkCost;
     const wasFresh = isFresh(entry, nowUs);
     const latest = (transmissions + (isAcknowledged ? 0 : NO_ACK_PENALTY)) * ETX_UNIT;
@@ -152,6 +178,7 @@ export class ParentCandidates {
 
   clear(): void {
     this.all.clear();
+    this.shortlist.length = 0;
     this.lowestRank = INFINITE_RANK;
     this.urgentTarget = undefined;
   }
@@ -171,12 +198,16 @@ export class ParentCandidates {
   /** Chooses a stale link to probe: the urgent one, the parent's, otherwise the best or the least recently used. `undefined` if all are fresh. */
   probingTarget(parent: number | undefined, nowUs: number, isForBest: boolean): number | undefined {
     if (this.urgentTarget !== undefined) return this.urgentTarget;
-    const stale = [...this.all].filter(([, candidate]) => !isFresh(candidate, nowUs));
-    const priorityOf = ([neighbour, { rank, linkCost, lastTxUs: usedUs }]: (typeof stale)[number]) =>
-      neighbour === parent ? Number.NEGATIVE_INFINITY : isForBest ? rank + linkCost : Math.max(0, usedUs);
-    let target = stale[0];
-    for (const entry of stale) if (priorityOf(entry) < priorityOf(target)) target = entry;
-    return target?.[0];
+    let target: number | undefined;
+    let least = Infinity;
+    for (const candidate of this.all.values()) {
+      const { neighbour, rank, linkCost, lastTxUs } = candidate;
+      const priority = neighbour === parent ? -Infinity : isForBest ? rank + linkCost : Math.max(0, lastTxUs);
+      if (priority >= least || isFresh(candidate, nowUs)) continue;
+      target = neighbour;
+      least = priority;
+    }
+    return target;
   }
 
   /**
@@ -191,17 +222,16 @@ export class ParentCandidates {
   ): number | undefined {
     if (this.dependsOnCharge) for (const candidate of this.all.values()) this.evaluate(candidate);
     const parentCost = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
-    for (const candidate of this.all.values())
-      candidate.betterSinceUs =
-        this.costOf(candidate) < parentCost ? Math.min(candidate.betterSinceUs, nowUs) : Number.POSITIVE_INFINITY;
+    this.updateShortlist(parentCost, nowUs);
     const isStale = (neighbour: number) => !isFresh(this.all.get(neighbour)!, nowUs);
-    let best = this.findBest(parent, nowUs, isDescendant);
+    let best = this.findBest(this.shortlist, parent, nowUs, isDescendant);
     if (!this.prefersFresh || best === undefined || !isStale(best)) this.urgentTarget = undefined;
     else {
       this.urgentTarget ??= best;
       if (best !== parent) {
         const freshParent = parentCost === INFINITE_RANK || isStale(parent!) ? undefined : parent;
-        const fresh = this.findBest(freshParent, nowUs, (other) => isStale(other) || isDescendant(other));
+        const rivals = freshParent === parent ? this.shortlist : this.all.values();
+        const fresh = this.findBest(rivals, freshParent, nowUs, (other) => isStale(other) || isDescendant(other));
         // Only a node that is attached already falls back on a stale link.
         if (fresh !== undefined || parent === undefined) best = fresh;
       }
@@ -219,8 +249,31 @@ export class ParentCandidates {
     return this.chooseParent(undefined, nowUs, isDescendant);
   }
 
-  /** The candidate that gives the least rank, if the objective leaves `parent` for it. */
+  /** Leaves exactly the candidates that are better than the parent on the shortlist, and notes since when they are. */
+  private updateShortlist(parentCost: number, nowUs: number): void {
+    const { shortlist } = this;
+    const bar = Math.min(parentCost, this.rankMax + 1);
+    const hasRisen = bar > this.listedBelow;
+    this.listedBelow = bar;
+    if (hasRisen || !this.takesShortcuts) for (const candidate of this.all.values()) this.listIfCheap(candidate);
+    let kept = 0;
+    for (const candidate of shortlist) {
+      candidate.isListed = this.costOf(candidate) < parentCost;
+      candidate.betterSinceUs = candidate.isListed ? Math.min(candidate.betterSinceUs, nowUs) : Infinity;
+      if (candidate.isListed) shortlist[kept++] = candidate;
+    }
+    if (kept < shortlist.length) shortlist.length = kept;
+  }
+
+  private listIfCheap(candidate: Candidate): void {
+    if (candidate.isListed || !(candidate.rank + Math.round(candidate.increase) < this.listedBelow)) return;
+    candidate.isListed = true;
+    this.shortlist.push(candidate);
+  }
+
+  /** The one of `rivals` that gives the least rank, if the objective leaves `parent` for it. */
   private findBest(
+    rivals: Iterable<Candidate>,
     parent: number | undefined,
     nowUs: number,
     isExcluded: (neighbour: number) => boolean,
@@ -228,7 +281,8 @@ export class ParentCandidates {
     const parentCost = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
     let best = parentCost === INFINITE_RANK ? undefined : parent;
     let bestCost = INFINITE_RANK;
-    for (const [neighbour, candidate] of this.all) {
+    for (const candidate of rivals) {
+      const { neighbour } = candidate;
       const cost = this.costOf(candidate);
       if (cost >= parentCost || cost > bestCost || (cost === bestCost && this.winsTie(best!, neighbour))) continue;
       if (parentCost !== INFINITE_RANK) {
@@ -251,11 +305,17 @@ export class ParentCandidates {
 
   private evaluate(candidate: Candidate): void {
     candidate.increase = this.view.rankIncrease(this.objective, candidate);
+    this.listIfCheap(candidate);
+  }
+
+  /** The highest rank that the node may take. */
+  private get rankMax(): number {
+    return Math.min(PATH_COST_MAX, this.lowestRank + RANK_INCREASE_MAX);
   }
 
   private costOf({ rank, increase }: Candidate): number {
     const cost = rank + Math.round(increase);
-    return cost <= Math.min(PATH_COST_MAX, this.lowestRank + RANK_INCREASE_MAX) ? cost : INFINITE_RANK;
+    return cost <= this.rankMax ? cost : INFINITE_RANK;
   }
 }
 

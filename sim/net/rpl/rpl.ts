@@ -298,8 +298,11 @@ export class Rpl implements RoutingCallbacks {
     const { isGateway, hearsBroadcasts, routes, settings, batteryLeft } = this.parts;
     if (this.parts.radio.isDriven === true) return;
     const rank = isGateway(node) ? ETX_UNIT : INFINITE_RANK;
-    const candidates = new ParentCandidates(settings.objective, settings.probeIntervalUs !== undefined, () =>
-      batteryLeft(node),
+    const candidates = new ParentCandidates(
+      settings.objective,
+      settings.probeIntervalUs !== undefined,
+      () => batteryLeft(node),
+      this.parts.kernel.takesShortcuts,
     );
     const bootUs = this.parts.kernel.nowUs;
     const state: RplNodeState = {
@@ -435,7 +438,8 @@ export class Rpl implements RoutingCallbacks {
     const increase = candidates.updateRank(
       from,
       rank,
-      this.linkCost(node, from),
+      // Only a new neighbour's link is estimated, which is costly.
+      candidates.has(from) ? Number.NaN : this.linkCost(node, from),
       radio.signalStrengthDbm?.(node, from),
     );
     if (rank === INFINITE_RANK) return;

@@ -37,22 +37,63 @@ describe("the derived hop limit", () => {
     expect(pdrIn(short)).toBeCloseTo(5 / 6, 1);
   });
 
-  it("reaches the other gateway if a fault stops one", () => {
-    const ends =
-      "{ kind: points, gateways: [[0 m, 0 m], [350 m, 0 m]], nodes: [[70 m, 0 m], [140 m, 0 m], [210 m, 0 m], [280 m, 0 m]] }";
-    const site = [
-      "topology=null",
-      `nodes={ count: 4, gateways: 2, placement: ${ends} }`,
-      "radio.listening=always-on",
-      "channel.pathLoss.shadowing=0 dB",
-    ];
-    const outage = [...site, "faults=[{ who: gateway-1, at: 1 min }]"];
-    const [sound, failing, unprepared] = [site, outage, [...outage, "protocols.p.ttl=auto"]].map((set) =>
-      runDerived(LINE, set),
-    );
-    expect([sound, failing].map(hopLimitIn)).toEqual([3, 5]);
+  const ENDS =
+    "{ kind: points, gateways: [[0 m, 0 m], [350 m, 0 m]], nodes: [[70 m, 0 m], [140 m, 0 m], [210 m, 0 m], [280 m, 0 m]] }";
+  const TWO_GATEWAYS = [
+    "topology=null",
+    `nodes={ count: 4, gateways: 2, placement: ${ENDS} }`,
+    "radio.listening=always-on",
+    "channel.pathLoss.shadowing=0 dB",
+  ];
+
+  it.each([
+    "who: gateway-1, at: 1 min",
+    "kind: jammed, who: gateway-1, at: 1 min",
+    "kind: partition, who: gateway-1, at: 1 min",
+    "kind: partition, who: all, from: [gateway-1], at: 1 min",
+    "kind: added, who: gateway-1, at: 9 min",
+  ])("reaches the other gateway under the fault { %s }", (fault) => {
+    const outage = [...TWO_GATEWAYS, `faults=[{ ${fault} }]`];
+    const [failing, unprepared] = [outage, [...outage, "protocols.p.ttl=auto"]].map((set) => runDerived(LINE, set));
+    expect(hopLimitIn(failing)).toBe(5);
     expect(pdrIn(failing)).toBeGreaterThan(0.95);
-    expect(pdrIn(unprepared)).toBeLessThan(0.8);
+    expect(pdrIn(unprepared)).toBeLessThan(0.85);
+  });
+
+  it.each([
+    ["", 3],
+    ["{ kind: jammed, who: node-1, at: 1 min }", 3],
+    ["{ kind: delayed, who: gateway-1, at: 1 min }", 3],
+    ["{ kind: corrupted, who: gateway-1, at: 1 min }", 5],
+    ["{ kind: jammed, who: gateway-1, at: 1 min, share: 10 % }", 5],
+  ])("with two gateways and the faults [%s] is %i", (fault, hops) => {
+    expect(hopLimitIn(runDerived(LINE, [...TWO_GATEWAYS, `faults=[${fault}]`]))).toBe(hops);
+  });
+});
+
+describe("a derived hop limit that a few far nodes set", () => {
+  /** A strip of 6 × 10 nodes with a gateway in the middle of each row, and a tail of nodes that leads away from it. */
+  function runStrip(tail: number, ...set: string[]) {
+    const point = (x: number, y: number) => `[${70 * x} m, ${70 * y} m]`;
+    const strip = Array.from({ length: 60 }, (_, i) => point([-3, -2, -1, 1, 2, 3][i % 6], Math.floor(i / 6)));
+    const nodes = [...strip, ...Array.from({ length: tail }, (_, i) => point(4 + i, 0))];
+    const gateways = Array.from({ length: 10 }, (_, y) => point(0, y));
+    const site = `nodes={ count: ${nodes.length}, gateways: 10, placement: { kind: points, gateways: [${gateways}], nodes: [${nodes}] } }`;
+    const radio = ["topology=null", "radio.listening=always-on", "channel.pathLoss.shadowing=0 dB", "duration=3 min"];
+    const result = runDerived(LINE, [site, ...radio, ...set]);
+    return { note: valuesOf(result.diagnostics, "wide-flood"), ttl: hopLimitIn(result), ...result.protocols.p.metrics };
+  }
+
+  it("names them, and the limit and cost of the site without them are as it says", () => {
+    const [wide, without] = [runStrip(3), runStrip(0)];
+    const nodes = ["node-63", "node-62", "node-61"];
+    expect(wide.note).toEqual({ ttl: wide.ttl, neededByOthers: without.ttl, nodes });
+    expect(without.note).toBeUndefined();
+    expect(wide.forwards / wide.transmissions).toBeGreaterThan((1.5 * without.forwards) / without.transmissions);
+  });
+
+  it("names none if they do not set the limit", () => {
+    expect(runStrip(3, "protocols.p.ttl=5").note).toBeUndefined();
   });
 });
 

@@ -58,8 +58,8 @@ describe("an adversarial objective", () => {
   it("creates no loop, unless it may choose a descendant", async () => {
     await fc.assert(forAllWorlds(hasNoLoop), { numRuns: 60 });
     const { findBest } = ParentCandidates.prototype;
-    vi.spyOn(ParentCandidates.prototype, "findBest").mockImplementation(function (parent, nowUs) {
-      return findBest.call(this, parent, nowUs, () => false);
+    vi.spyOn(ParentCandidates.prototype, "findBest").mockImplementation(function (rivals, parent, nowUs) {
+      return findBest.call(this, rivals, parent, nowUs, () => false);
     });
     expect(String((await checkProperty(forAllWorlds(hasNoLoop), { endOnFailure: true })).errorInstance)).toContain(
       "a loop",

@@ -11,7 +11,7 @@ import { isNewestFirst } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import { isLineFormat, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
 import { holdsReadings } from "./column-content.ts";
-import { assignRoles } from "./column-roles.ts";
+import { assignRoles, type ColumnRoles } from "./column-roles.ts";
 import { settleFarReadings } from "./far-question.ts";
 import { findTimedTable } from "./find-table.ts";
 import { findLogTable, type LogTable, layoutFormat } from "./log-table.ts";
@@ -61,10 +61,18 @@ function openLog(text: LogText, fileName: string, requested: LogHints, findTable
   if (open.length > 0) throw new OpenQuestionsError(open, fileName);
   const format: TableFormat = {
     ...layoutFormat(logTable),
+    data: firstDataLine(logTable, roles),
     order: isNewestFirst(roles.timesUs, roles.node, logTable.time.form) ? "newest-first" : "oldest-first",
     ...{ metricColumn: roles.metric?.column.name, metric: roles.metric?.name },
   };
   return { text, fileName, hints, time: logTable.time, roles, format, nulCount };
+}
+
+/** Early rows that lack some columns count if they have those that are read. */
+function firstDataLine({ table, time }: LogTable, { values, node, metric, event }: ColumnRoles): number {
+  const { narrowStart, data } = table;
+  const read = [...time.columns, ...values, node, metric?.column, event?.column];
+  return narrowStart && read.every((column) => (column?.index ?? 0) < narrowStart.width) ? narrowStart.line : data;
 }
 
 /** An ambiguous time is read by its first answer for now, so that its question comes with the others. */

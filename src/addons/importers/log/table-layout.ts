@@ -19,6 +19,8 @@ export interface Table {
   readonly names: number;
   /** Line number of the first data row. */
   readonly data: number;
+  /** In a table without headings, an earlier first row that lacks the last columns, as when a logger gained a sensor later. */
+  readonly narrowStart?: { readonly line: number; readonly width: number } | undefined;
   readonly columns: readonly Column[];
   /** Cells of the first row. */
   readonly first: readonly string[];
@@ -83,6 +85,7 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   const isNameless = last.name === `column ${columns.length}` && columns.length > (header.names?.cells.length ?? 0);
   return {
     ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start].cells },
+    narrowStart: first === top ? undefined : { line: top.line, width: top.cells.length },
     isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
     maySplitDecimals:
       separator === "comma" && header.names !== undefined && maySplitDecimals(rows, header.names.cells.length),

@@ -75,7 +75,7 @@ const SENSORS = {
 };
 
 it.each(Object.keys(SENSORS))(
-  "leaves out the faults of a written scenario's sensor %s, unless it is a stored one without an answer",
+  "asks a written scenario with the sensor %s and follows its answer, but asks no stored one",
   async (kind) => {
     temporary.write(
       "two.csv",
@@ -86,6 +86,10 @@ it.each(Object.keys(SENSORS))(
     );
     const file = temporary.write(`${kind}.yaml`, `sensor: ${SENSORS[kind]}\n${SITE}`);
     const samplesWith = async (set) => (await json("run", file, "--set", set)).protocols.mqtt.metrics.samples;
+    const asked = await called("validate", file, "--json");
+    expect(JSON.parse(asked.stdout).problems).toMatchObject([
+      { path: "sensor.farReadings", cause: expect.stringContaining("line 102") },
+    ]);
     const all = await samplesWith("sensor.farReadings=events");
     expect(await samplesWith("sensor.farReadings=faults")).toBe(all - 2);
     expect(await samplesWith("resolved=true")).toBe(all);

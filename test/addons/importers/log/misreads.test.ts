@@ -52,6 +52,12 @@ it("reads a scenario's messages in the unit of their heading, and asks without o
   expect([detect("time (ms)", true), detect("time", true)]).toEqual([undefined, undefined]);
 });
 
+it("reads the early rows of a log without headings that later gains columns", () => {
+  const rows = wave(100, 20).map((value, i) => `${minute(i)},${value}${i < 30 ? "" : `,${value + 30.5}`}\n`);
+  const rowCounts = ["column 2", "column 3"].map((value) => understood(rows.join(""), { value }).rows);
+  expect(rowCounts).toEqual([100, 70]);
+});
+
 it("takes no lone letter for a unit", () => {
   const names = [..."abcfglmvw"].map((letter) => `freezer_${letter}`);
   const log = logOf(

@@ -7,13 +7,21 @@ import type { WorldSpec } from "../world-spec.ts";
 /** Our choice: a domestic Internet round trip to a server. */
 const DELAY_US = 50_000;
 
+/** Messages that were sent at one instant about one node, and the number of gateways yet to receive them. */
+interface Batch {
+  readonly sentUs: number;
+  readonly about: number | undefined;
+  readonly messages: { readonly from: number; readonly message: PlainData }[];
+  awaited: number;
+}
+
 export class Backhaul {
-  private readonly kernel: Pick<Kernel, "after">;
+  private readonly kernel: Pick<Kernel, "after" | "nowUs" | "takesShortcuts">;
   private readonly gateways: readonly number[];
   private readonly gatewaysNear: (node: number) => readonly number[];
   private readonly kind: number;
-  /** Messages in transit by ID, with the number of gateways yet to receive each. */
-  private readonly messages = new Map<number, { readonly message: PlainData; awaited: number }>();
+  /** The batches in transit, by ID. */
+  private readonly batches = new Map<number, Batch>();
   private lastId = 0;
 
   /**
@@ -21,7 +29,7 @@ export class Backhaul {
    * @param gatewaysNear the gateways that can ever receive a node's frames, ascending
    */
   constructor(
-    kernel: Pick<Kernel, "after" | "register">,
+    kernel: Pick<Kernel, "after" | "register" | "nowUs" | "takesShortcuts">,
     gateways: readonly number[],
     nodeOf: (gateway: number) => ProtocolNode | undefined,
     gatewaysNear: (node: number) => readonly number[],
@@ -30,9 +38,9 @@ export class Backhaul {
     this.kernel = kernel;
     this.gateways = gateways;
     this.kind = kernel.register("backhaul", (gateway, id) => {
-      const entry = this.messages.get(id)!;
-      if (--entry.awaited === 0) this.messages.delete(id);
-      nodeOf(gateway)?.onBackhaul?.(entry.message);
+      const batch = this.batches.get(id)!;
+      if (--batch.awaited === 0) this.batches.delete(id);
+      for (const { from, message } of batch.messages) if (from !== gateway) nodeOf(gateway)?.onBackhaul?.(message);
     });
   }
 
@@ -43,8 +51,20 @@ export class Backhaul {
   send(from: number, message: PlainData, about?: number): void {
     const gateways = about === undefined ? this.gateways : this.gatewaysNear(about);
     if (gateways.length < 2 || !gateways.includes(from)) return;
-    this.messages.set(++this.lastId, { message, awaited: gateways.length - 1 });
-    for (const gateway of gateways) if (gateway !== from) this.kernel.after(DELAY_US, gateway, this.kind, this.lastId);
+    const { kernel } = this;
+    const open = this.batches.get(this.lastId);
+    // All gateways report an uplink at once. An event for each pair of them would grow with the square of the receptions.
+    if (kernel.takesShortcuts && about !== undefined && open?.about === about && open.sentUs === kernel.nowUs) {
+      open.messages.push({ from, message });
+      // Only the first sender has no event yet.
+      if (open.awaited === gateways.length) return;
+      open.awaited++;
+      kernel.after(DELAY_US, open.messages[0].from, this.kind, this.lastId);
+      return;
+    }
+    const messages = [{ from, message }];
+    this.batches.set(++this.lastId, { sentUs: kernel.nowUs, about, messages, awaited: gateways.length - 1 });
+    for (const gateway of gateways) if (gateway !== from) kernel.after(DELAY_US, gateway, this.kind, this.lastId);
   }
 }
 

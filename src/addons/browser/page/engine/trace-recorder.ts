@@ -58,6 +58,8 @@ export class TraceRecorder implements Observer {
   readonly #isInference: boolean;
   #warmupEnergyJ: Float64Array | undefined;
   #frames: number[] = [];
+  /** Rows of the table of copies. */
+  #copies: (readonly number[])[] = [];
   #outcomes: number[] = [];
   /** Rows of the event table. */
   #events: (readonly number[])[] = [];
@@ -97,6 +99,10 @@ export class TraceRecorder implements Observer {
 
   frameOnAir(node: number, startUs: number, airtimeUs: number, sent: number, to: number, bytes: Uint8Array): void {
     this.#frames.push(startUs, airtimeUs, node, to, sent, this.#origins.findOrigin(to, bytes.length === 0));
+  }
+
+  copiesOnAir(_node: number, startUs: number, copies: number): void {
+    this.#copies.push([startUs, copies]);
   }
 
   frameOutcome(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
@@ -144,6 +150,8 @@ export class TraceRecorder implements Observer {
     const chunk = {
       untilUs: nowUs,
       frames: Float64Array.from(this.#frames),
+      // A strobe is reported when it ends.
+      copies: Float64Array.from(this.#copies.sort(([a], [b]) => a - b).flat()),
       outcomes: Float64Array.from(this.#outcomes),
       // Sensor events were appended last, so sort by time.
       events: Float64Array.from(this.#events.sort(([a], [b]) => a - b).flat()),
@@ -159,6 +167,7 @@ export class TraceRecorder implements Observer {
       }),
     };
     this.#frames = [];
+    this.#copies = [];
     this.#outcomes = [];
     this.#events = [];
     this.#warmupEnergyJ = undefined;

@@ -81,7 +81,8 @@ const PASSES: { readonly [name: string]: Pass } = {
     if (root.tune === "auto") root.tune = {};
     // This answer to the question about a log's nodes names no column.
     const { node, ...oneNode } = sectionOf(root.sensor);
-    if (node === "none" && ["csv", "text"].includes(String(oneNode.kind))) root.sensor = oneNode;
+    if (root.resolved !== true && node === "none" && ["csv", "text"].includes(String(oneNode.kind)))
+      root.sensor = oneNode;
   },
   // The decoder reads only expanded forms.
   decodeSite(draft) {

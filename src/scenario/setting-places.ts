@@ -8,6 +8,7 @@ import { findProtocol } from "./protocol-profile.ts";
 import { sectionOf, valueAt } from "./shape.ts";
 import { expandShortForm } from "./short-forms.ts";
 import { fold, formsOf } from "./spelling.ts";
+import { repeatSetting } from "./sweep/describe-sweep.ts";
 import { declaresFilter } from "./tune/tuning.ts";
 import type { InvalidSetting, SettingPath } from "./value-error.ts";
 
@@ -46,7 +47,10 @@ function listPaths(members: Parameters, written: unknown, outer: string): string
 function listPlaces(root: FreeSettings, key: string): readonly string[] {
   // Only conditions write a planned channel.
   const { plannedChannel, ...settings } = scenarioDescription.settings;
-  const ofSite = listPaths(settings, root, "").filter((path) => fold(path.split(".").at(-1)!) === fold(key));
+  // The time between samples or messages is often typed as an interval.
+  const names = fold(key) === "interval" ? ["interval", "every"] : [fold(key)];
+  const paths = listPaths({ ...settings, repeat: repeatSetting }, root, "");
+  const ofSite = paths.filter((path) => names.includes(fold(path.split(".").at(-1)!)));
   const ofRows = listRowSettings(root, (own) => fold(own) === fold(key));
   const isFilter = ["threshold", "delta"].includes(fold(key));
   const ofCompare = isFilter && root.compare !== undefined ? ["compare.deadband"] : [];

@@ -179,7 +179,8 @@ describe("a change", () => {
   });
 
   it.each([
-    ["interval", "", ["radio.listening.interval"]],
+    ["interval", "", ["radio.listening.interval", "sensor.every"]],
+    ["seeds", "", ["repeat.seeds"]],
     ["threshold", "protocols:\ncompare: 1 °C", ["compare.deadband"]],
     [
       "threshold",

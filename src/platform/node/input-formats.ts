@@ -50,7 +50,11 @@ export function resolveLogFormat(
   // Each file of a set has its own format.
   if (files.some(({ isSet }) => isSet)) return scenario;
   const { settings, readable } = scenario;
-  const detected = importers?.detectFormat(settings.sensor, (path) => openLog(path, texts, files));
+  const detected = importers?.detectFormat(
+    settings.sensor,
+    (path) => openLog(path, texts, files),
+    scenario.written.resolved === true,
+  );
   if (detected === undefined) return scenario;
   const definedFields = Object.fromEntries(Object.entries(detected.format).filter(([, value]) => value !== undefined));
   return deepFreeze({

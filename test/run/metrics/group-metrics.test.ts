@@ -97,16 +97,16 @@ describe("a group's source of messages", () => {
   });
 
   it.runIf(hasKind("csv"))("may be a log, whose file, length and unit count as those of the scenario's", () => {
-    const log = ["timestamp,temp_F", ...[0, 1, 2, 3, 4].map((i) => `2026-01-01T00:0${i}:00Z,${i}`)].join("\n");
+    const log = ["timestamp,temp_degF", ...[0, 1, 2, 3, 4].map((i) => `2026-01-01T00:0${i}:00Z,${i}`)].join("\n");
     const scenario = scenarioOf(TEXT, [
       ...["traffic=", "duration=", "warmup=", "sensor={ kind: vibration, every: 1 s }", "audience.alarm.above=9 °C"],
-      "nodes.groups=[{ name: logged, who: [node-2], sensor: { kind: csv, file: log.csv, value: temp_F } }]",
+      "nodes.groups=[{ name: logged, who: [node-2], sensor: { kind: csv, file: log.csv, value: temp_degF } }]",
     ]);
     expect(collectFiles(scenario.settings, "/site")).toMatchObject([
       { path: ["nodes", "groups", 0, "sensor", "file"] },
     ]);
     const { result } = run(scenario, () => log);
     expect(result.protocols.p.metrics.groups.logged.transmissions).toBe(5);
-    expect(result.warnings.filter((warning) => warning.includes("temp_F"))).toHaveLength(1);
+    expect(result.warnings.filter((warning) => warning.includes("temp_degF"))).toHaveLength(1);
   });
 });

@@ -116,7 +116,10 @@ describe.runIf(hasKind("csv"))("a log", () => {
     const values = [...Array.from({ length: 99 }, (_, i) => 20 + (i % 2) / 10), 90];
     const rows = values.map((value, i) => `${new Date(Date.UTC(2026, 0, 1, 0, 5 * i)).toISOString()},${value}`);
     temporary.write("log.csv", ["timestamp,value", ...rows].join("\n"));
-    const set = ["duration=null", `sensor={ kind: csv, file: ${JSON.stringify(`${temporary.folder}/log.csv`)} }`];
+    const set = [
+      "duration=null",
+      `sensor={ kind: csv, farReadings: events, file: ${JSON.stringify(`${temporary.folder}/log.csv`)} }`,
+    ];
     const { scenario } = loadScenario({ text: SITE }, { set });
     const [low, high] = scenario.settings.encoder.range;
     expect({ low, high }).toEqual({ low: expect.closeTo(19.8, 0), high: expect.closeTo(90.2, 0) });

@@ -43,12 +43,13 @@ describe("the error in a table", () => {
     expect(errorColumns(siteOf("wave", WAVE, unit))).toMatchObject([{ id: "rmse", unit, title }]);
   });
 
-  it("hardly moves with one wild reading, unlike the share", () => {
-    const wild = siteOf("wild", WAVE.with(0, 85), "°C");
+  it("hardly moves with one wild reading, and nor does the share", () => {
+    const site = siteOf("wild", WAVE.with(0, 85), "°C");
+    const wild = { ...site, sensor: { ...site.sensor, farReadings: "events" } };
     const ratioWith = (more: object) =>
       errorColumns({ ...wild, ...more })[0].value / errorColumns({ ...SITE, ...more })[0].value;
     expect(ratioWith({})).toBeCloseTo(1, 0.5);
-    expect(ratioWith({ show: ["nrmse"] })).toBeLessThan(0.2);
+    expect(ratioWith({ show: ["nrmse"] })).toBeCloseTo(1, 0.5);
   });
 
   it.each([

@@ -198,11 +198,13 @@ export class ParentCandidates {
   /** Chooses a stale link to probe: the urgent one, the parent's, otherwise the best or the least recently used. `undefined` if all are fresh. */
   probingTarget(parent: number | undefined, nowUs: number, isForBest: boolean): number | undefined {
     if (this.urgentTarget !== undefined) return this.urgentTarget;
+    const ofParent = parent === undefined ? undefined : this.all.get(parent);
+    if (ofParent !== undefined && !isFresh(ofParent, nowUs)) return parent;
     let target: number | undefined;
     let least = Infinity;
     for (const candidate of this.all.values()) {
       const { neighbour, rank, linkCost, lastTxUs } = candidate;
-      const priority = neighbour === parent ? -Infinity : isForBest ? rank + linkCost : Math.max(0, lastTxUs);
+      const priority = isForBest ? rank + linkCost : Math.max(0, lastTxUs);
       if (priority >= least || isFresh(candidate, nowUs)) continue;
       target = neighbour;
       least = priority;

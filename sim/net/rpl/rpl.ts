@@ -71,8 +71,16 @@ function readDioRank(message: Uint8Array): number {
 
 /** Wraps a message in a packet between two short addresses. */
 function createRplPacket(source: number, destination: number, payload: Uint8Array): UdpPacket {
-  const ports = { sourcePort: RPL_PORT, destinationPort: RPL_PORT };
-  return { kind: "udp", source, destination, hopLimit: INITIAL_HOP_LIMIT, ...ports, payload };
+  // No spread: every receiver reads these fields, which must lie within the object.
+  return {
+    kind: "udp",
+    source,
+    destination,
+    hopLimit: INITIAL_HOP_LIMIT,
+    sourcePort: RPL_PORT,
+    destinationPort: RPL_PORT,
+    payload,
+  };
 }
 
 /** The name of a control message; `undefined` for other packets. */

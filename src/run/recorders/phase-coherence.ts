@@ -173,9 +173,10 @@ export class CoherenceRecord implements Recorder {
   /** @returns the jitter, once the network has locked */
   private takeSnapshot(nowUs: number): JitterSample | undefined {
     if (this.nextEarlyUs === 0) return undefined; // no oscillator has started
-    const oscillating = [...this.periodUs.keys()].filter((node) => this.periodUs[node] > 0);
+    const oscillating: number[] = [];
+    for (let node = 0; node < this.periodUs.length; node++) if (this.periodUs[node] > 0) oscillating.push(node);
     if (oscillating.length === 0) return undefined;
-    const phases = Float64Array.from(oscillating, (node) => this.phase(node, nowUs));
+    const phases = new Float64Array(oscillating.length).map((_, i) => this.phase(oscillating[i], nowUs));
     const { orderParameter, meanPhase } = phaseCoherence(phases);
     const hasMeanPhase = orderParameter > MIN_ORDER_PARAMETER;
     const aheadUs = (node: number) => wrapPhaseDifference(this.phase(node, nowUs) - meanPhase) * this.periodUs[node];
@@ -188,7 +189,10 @@ export class CoherenceRecord implements Recorder {
       ),
     });
     if (!(nowUs >= this.lockedUs && hasMeanPhase)) return undefined;
-    const squaresUs2 = sumBy(oscillating, (node) => aheadUs(node) * aheadUs(node));
+    const squaresUs2 = sumBy(oscillating, (node) => {
+      const offsetUs = aheadUs(node);
+      return offsetUs * offsetUs;
+    });
     const sample = { atUs: nowUs, squaresUs2, count: oscillating.length };
     if (!this.hasSettled) this.followSettling(sample);
     return sample;

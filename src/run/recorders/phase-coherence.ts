@@ -17,7 +17,7 @@ const LOCKED_SHARE = 0.95;
 const EARLY_SHARE = 0.05;
 const EARLY_US = US_PER_S;
 /** The lock has settled below this jitter. Our choice: 1 % of the default guard time. */
-export const SETTLED_JITTER_US = 50;
+const SETTLED_JITTER_US = 50;
 /**
  * Our choices: it must stay there for 15 default beacon intervals, or to the end of a run and for this share of it. A brief dip thus does
  * not count, and a later disturbance does not undo the settling.
@@ -136,6 +136,11 @@ export class CoherenceRecord implements Recorder {
   get lockedShare(): number | null {
     const running = this.periodUs.filter((period) => period > 0).length;
     return running === 0 ? null : this.lockedCount / running;
+  }
+
+  /** The RMS offset from the mean phase in the measured time; `null` before the lock. */
+  get jitterUs(): number | null {
+    return jitterUsOf(this.jitterSamples);
   }
 
   /** When the lock settled; `null` if it has not. */

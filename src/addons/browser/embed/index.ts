@@ -3,8 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { InputError } from "../../../run/input-error.ts";
+import { STARTER_SCENARIO } from "../../../scenario/starter-scenario.ts";
 import { packForPage } from "../bundle/pack.ts";
 import { pageParts } from "../bundle/page-parts.ts";
+import { STARTER_PART } from "../page/messages.ts";
 import { pageScenario } from "./page-scenario.ts";
 import { type PageExample, renderStandalonePage } from "./standalone-page.ts";
 
@@ -45,7 +47,11 @@ export async function standaloneHtml(): Promise<string> {
   ]);
   const packedTexts = Object.fromEntries(texts.map(([name, text]) => [name, packForPage(text)]));
   return renderStandalonePage(
-    { starter, hashes: [own.hash], packed: { ...own.packed, ...packedTexts } },
+    {
+      starter,
+      hashes: [own.hash],
+      packed: { ...own.packed, ...packedTexts, [STARTER_PART]: packForPage(STARTER_SCENARIO) },
+    },
     examples.map(({ files, ...example }) => ({ ...example, files: Object.keys(files) })),
   );
 }

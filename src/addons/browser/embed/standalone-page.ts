@@ -90,7 +90,8 @@ browser: nothing leaves this machine.</p>
 <main id="main">
 <section id="live" aria-label="Simulator">
 <label class="log-place"><strong>Drop a log of readings, the map of a mesh or a scenario here</strong><span>such as a CSV file with times and readings, what meshtastic --info prints, or a YAML file with the files that it reads</span><b>Choose a file</b><input type="file" id="log-file" multiple></label>
-<p class="log-examples">No log at hand? ${buttons}</p>
+<p class="log-examples">No file at hand? <button type="button" id="write-scenario">Write a scenario</button></p>
+<p class="log-examples">Or try an example: ${buttons}</p>
 <p class="live-said" role="status"></p><div class="log-shown"></div><div class="live-place"></div>
 </section>
 <noscript><p>The simulator is a script, and this browser runs none here.</p></noscript>

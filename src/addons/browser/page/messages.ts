@@ -18,6 +18,8 @@ export * from "./trace-chunk.ts";
 export type { LogTime };
 
 export const DEFAULT_SCENARIO_NAME = "scenario.yaml";
+/** The part of the standalone page that holds the file of `resonance new scenario`. */
+export const STARTER_PART = "new-scenario";
 
 /** What to simulate, like `resonance run FILE --set … --seed …`. */
 export interface RunSpec {
@@ -257,7 +259,7 @@ export interface AdviceView {
   /** Set on the last response only; `false` if the search ended early. */
   readonly isFinal?: boolean;
   /** A sentence that names the log, its column and the alarm. */
-  readonly subject?: string;
+  readonly subject: string;
   readonly headline: string;
   /** One column per protocol, best first. */
   readonly table: Table;

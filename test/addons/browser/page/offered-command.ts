@@ -29,7 +29,8 @@ export async function runOfferedCommand(command: string, folder: string): Promis
     "markdown",
   );
   expect(code, stderr).toBe(0);
-  return readMarkdownTable(stdout);
+  // The tables of a comparison with Resonance come before that heading.
+  return readMarkdownTable(stdout.split("## Measurements").at(-1)!);
 }
 
 /** The first table of a text. */

@@ -34,7 +34,7 @@ function renderAdvice(advice: AdviceView, logName: string, onScene: AdviceFollow
   );
 }
 
-function toAnswer({ subject = "", headline, table, sentences }: AdviceView, logName: string): Answer {
+function toAnswer({ subject, headline, table, sentences }: AdviceView, logName: string): Answer {
   return createAnswer({
     title: `Which protocol suits ${logName}?`,
     facts: [subject],
@@ -230,7 +230,7 @@ export class AdviceSession {
 
   #show(result: AdviceResponse): void {
     const isFirst = this.#advice.childElementCount === 0;
-    setText(this.#subject, result.subject ?? "");
+    setText(this.#subject, result.subject);
     if (result.isFinal === undefined) this.#showInterim(result);
     else this.#showFinal(result, result.isFinal);
     this.#options.follow.onAdvice(result.asked);

@@ -3,6 +3,7 @@ import type { EmbeddedScene } from "../../../../../reports/page/embedded-simulat
 import { button } from "../dom.ts";
 import { latestDraftSource } from "../drafts.ts";
 import { documentReady, readEmbeddedPart } from "../embedded-parts.ts";
+import { DEFAULT_SCENARIO_NAME, STARTER_PART } from "../messages.ts";
 import type { PageGlobals } from "./page-api.ts";
 import type { PaneId } from "./split-view.ts";
 import { toUploadedFiles, type UploadedFile } from "./uploads.ts";
@@ -34,7 +35,7 @@ if (section !== null) setUp(section);
 
 type WithApi = (act: (live: Api, place: HTMLElement) => unknown) => Promise<void>;
 
-/** Handles chosen or dropped files and example buttons, if the page has them. */
+/** Handles chosen or dropped files, the examples and a new scenario, if the page has them. */
 function setUpUploads(section: HTMLElement, status: HTMLElement, withApi: WithApi): void {
   const fileView = section.querySelector<HTMLElement>(".log-shown");
   const input = section.querySelector<HTMLInputElement>("#log-file");
@@ -54,6 +55,10 @@ function setUpUploads(section: HTMLElement, status: HTMLElement, withApi: WithAp
   addEventListener("drop", (event) => {
     event.preventDefault();
     void openFiles(toUploadedFiles(event.dataTransfer?.files));
+  });
+  section.querySelector("#write-scenario")!.addEventListener("click", async () => {
+    const source = { name: DEFAULT_SCENARIO_NAME, scenario: await readEmbeddedPart(STARTER_PART) };
+    await withApi((live, place) => live.edit(source, fileView, place));
   });
   section.addEventListener("click", async ({ target }) => {
     const { example, name = "", files = "[]" } = target instanceof HTMLElement ? target.dataset : {};

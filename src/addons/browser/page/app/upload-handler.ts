@@ -2,7 +2,7 @@
 
 import { encodingWarnings } from "../../../../../models/data/table/invalid-bytes.ts";
 import { make } from "../dom.ts";
-import type { DraftSource } from "../drafts.ts";
+import { type DraftSource, readDraft } from "../drafts.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";
 import { checkScenario, fetchResponse } from "../requests.ts";
@@ -62,6 +62,9 @@ export class UploadHandler {
     const head = renderHead(place, name);
     const complete = (text: string) => this.#withFiles(name, text, offered, head.waiting, isCurrent);
     this.#begin(stagePlace, { name, scenario }, source, head.title, complete).show("edit");
+    place.scrollIntoView({ block: "start" });
+    const { title } = await checkScenario(this.#stage.engine, { name, scenario: readDraft(source) ?? scenario });
+    if (title && head.title.textContent === name) head.title.textContent = title;
   };
 
   /**

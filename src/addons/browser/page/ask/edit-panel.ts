@@ -2,7 +2,8 @@
 import { addStyleSheet, button, make } from "../dom.ts";
 import { type DraftSource, readDraft, writeDraft } from "../drafts.ts";
 import type { Engine, RunSpec } from "../messages.ts";
-import { renderProblems } from "../problem-list.ts";
+import type { OfferedAnswer } from "../offered-answers.ts";
+import { type ProblemActions, renderProblems } from "../problem-list.ts";
 import { checkScenario, fetchResponse } from "../requests.ts";
 import { ScenarioEditor } from "./scenario-editor.ts";
 
@@ -48,16 +49,18 @@ export class EditPanel {
     this.#shown = spec;
     this.#shownText = undefined;
     this.#showEdits();
-    const text = spec.set?.length
-      ? (await fetchResponse(this.#engine, { kind: "text", asked: spec }, "text"))!.scenario
-      : spec.scenario;
+    const text = spec.set?.length ? await this.#writeOverrides(spec) : spec.scenario;
     if (spec !== this.#shown) return;
     this.#shownText = text;
     if (this.#showEdits() === undefined) this.#setText(text);
   }
 
   showProblems(problems: readonly string[]): void {
-    this.#problems.replaceChildren(renderProblems(problems, (line) => this.#editor.selectLine(line)));
+    const actions: ProblemActions = {
+      onLine: (line) => this.#editor.selectLine(line),
+      onAnswer: (answer) => this.#apply(answer),
+    };
+    this.#problems.replaceChildren(renderProblems(problems, actions));
     if (problems.length > 0) this.#problems.scrollIntoView({ block: "nearest" });
   }
 
@@ -78,7 +81,27 @@ export class EditPanel {
     this.#onEdited(spec);
   }
 
+  /** Writes an answer into the text, and tries that. */
+  async #apply({ text, set }: OfferedAnswer): Promise<void> {
+    const scenario = this.#editor.text;
+    this.#withdrawAnswers();
+    const answered = set === undefined ? text : await this.#writeOverrides({ scenario, set });
+    if (this.#editor.text !== scenario) return;
+    this.#keep(answered);
+    await this.#submit();
+  }
+
+  async #writeOverrides(asked: RunSpec): Promise<string> {
+    return (await fetchResponse(this.#engine, { kind: "text", asked }, "text"))!.scenario;
+  }
+
+  /** An answer repeats the rest of its section, so it would undo later edits. */
+  #withdrawAnswers(): void {
+    for (const use of this.#problems.querySelectorAll<HTMLButtonElement>(".problem-answer button")) use.disabled = true;
+  }
+
   #keep(text: string): void {
+    this.#withdrawAnswers();
     writeDraft(this.#editing.source, text);
     this.#showEdits();
   }

@@ -123,7 +123,9 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
     const expected = await run(...set.flatMap((one) => ["--set", one]));
     expect(expected.protocols).not.toEqual(baseline.protocols);
     const digests = Object.entries(expected.protocols).map(([protocol, { digest }]) => `${protocol}  ${digest}`);
-    await expect.poll(() => page.textContent(".ask-along details pre"), { timeout: 60_000 }).toBe(digests.join("\n"));
+    await expect
+      .poll(() => page.textContent(".ask-along details details pre"), { timeout: 60_000 })
+      .toBe(digests.join("\n"));
     // Digests cover neither lifetimes nor texts.
     const saved = await expectFiguresOfCommand();
     expect((await page.evaluate<RunResult>(`resonance.run(${JSON.stringify(saved)})`)).protocols).toEqual(
@@ -148,7 +150,7 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
       await opened.page.getByRole("button", { name: "Simulate it" }).click();
       await expect
         .poll(() => opened.page.locator(".ask-panel").allInnerTexts(), { timeout: 60_000 })
-        .toEqual([expect.stringContaining(" → ")]);
+        .toEqual([expect.stringContaining(" →")]);
       expect(parse(await expectFiguresOfCommand())).toMatchObject({
         nodes: { placement: { kind: "points" } },
         faults: [{ kind: "down" }],

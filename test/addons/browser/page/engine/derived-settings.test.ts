@@ -86,7 +86,8 @@ it("sends each chunk once, although a fault adds a control run", () => {
 });
 
 it("says why the baseline differs from a report with another number of seeds", () => {
-  const isNoted = (seeds?: number) => describeOrigin({ scenario: "", seeds }) !== "";
+  const isNoted = (seeds?: number) =>
+    describeOrigin({ asked: { scenario: "", seeds }, adjustable: { omitted: [] } }) !== "";
   expect([1, 3, 20, 21, undefined].map(isNoted)).toEqual([true, false, false, true, false]);
 });
 

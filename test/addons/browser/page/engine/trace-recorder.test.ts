@@ -138,6 +138,22 @@ describe("with a warm-up", () => {
 });
 
 describe("the trace for the animation", () => {
+  it("counts the copies of a strobe among the frames on air", () => {
+    const set = [
+      "nodes.count=6",
+      "nodes.placement={ kind: line, spacing: 60 m }",
+      "duration=5 min",
+      "warmup=100 s",
+      "protocols.resonance.threshold=1.5 Hz",
+    ];
+    const { site, reels, frames } = recordTrace("threshold-by-topology", "resonance", set);
+    const recording = new Recording(site.nodes.length, site.durationUs, 0, undefined, site.warmupUs);
+    for (const reel of reels) recording.add(reel);
+    const { framesOnAir } = runShipped("threshold-by-topology", set).protocols.resonance.metrics;
+    expect(countsAt(recording, site.durationUs).sent).toBe(framesOnAir);
+    expect(framesOnAir).toBeGreaterThan(frames.filter(({ startUs }) => startUs >= site.warmupUs).length);
+  });
+
   it("reports its progress before the first chunk is complete", () => {
     const asked = askedOfShipped("factory-hall", ["duration=10 min"]);
     const fractions: number[] = [];

@@ -1,0 +1,142 @@
+/** The editor of the standalone page and of a report: where it starts, what it keeps, and how it mends a refused scenario. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { parse } from "yaml";
+import { called } from "../../../../cli/call.ts";
+import { temporaryFolder } from "../../../../cli/temporary.ts";
+import { chromiumPath, launch, openPage, overflowOf } from "../../../../reports/page/browser.ts";
+import { sweepHere } from "../../../../support/threads-here.ts";
+import { expectRepeatedFigures, LONG_WAIT } from "./saved-files.ts";
+
+sweepHere();
+
+const SITE = `title: My cellar # a comment that is long enough to be wrapped on a phone, more than once
+duration: 10 min
+nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
+radio: { kind: ieee802154, listening: lpl }
+sensor: { kind: episodes, every: 20 s, episode: { every: 3 min, lasts: 1 min, magnitude: [15, 30] } }
+audience: { alarm: { outside: [40, 60] } }
+protocols: { deadband: { delta: 40 } }
+`;
+const LOG = `time,value\n${Array.from({ length: 30 }, (_, i) => `2024-03-04 00:${10 + i}:00,${20 + (i % 7)}`).join("\n")}\n`;
+
+describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, () => {
+  const { folder, write, remove } = temporaryFolder();
+  let browser: Browser;
+  beforeAll(async () => {
+    expect(await called("page", join(folder, "page.html"))).toMatchObject({ code: 0 });
+    browser = await launch();
+  }, 600_000);
+  afterAll(async () => {
+    await browser?.close();
+    remove();
+  });
+
+  async function open(file = "page.html") {
+    const { page, complaints } = await openPage(browser, join(folder, file), "", { reducedMotion: "reduce" });
+    page.setDefaultTimeout(LONG_WAIT.timeout);
+    onTestFinished(async () => {
+      await page.close();
+      expect(complaints).toEqual([]);
+    });
+    return { page, editor: page.locator(".editor textarea") };
+  }
+  const press = (page: Page, name: string) => page.getByRole("button", { name }).first().click();
+  const expectText = (page: Page, text: unknown) =>
+    expect.poll(() => page.locator(".editor textarea:visible").inputValue(), LONG_WAIT).toEqual(text);
+
+  it("starts from the file of `new scenario`, takes an input file, and heads the page with its title", async () => {
+    await called("new", "scenario", join(folder, "new"));
+    const starter = readFileSync(join(folder, "new.yaml"), "utf8");
+    const { page, editor } = await open();
+    await press(page, "Write a scenario");
+    await expectText(page, starter.slice(starter.indexOf("title:")));
+    await page.getByRole("heading", { name: parse(starter).title }).waitFor();
+
+    await editor.fill(
+      SITE.replace(/^sensor.*/m, "sensor: { kind: csv, file: data/log.csv, timestamp: time, value: value }"),
+    );
+    await press(page, "Simulate this text");
+    await page.setInputFiles(".log-shown input[type=file]", write("log.csv", LOG));
+    await page.getByRole("heading", { name: "My cellar" }).waitFor();
+    await page.getByRole("slider", { name: "number of sensors" }).press("End");
+    const saved = await expectRepeatedFigures(page);
+    expect(parse(saved).nodes.count).toBeGreaterThan(2);
+    await expectText(page, saved);
+  });
+
+  it("numbers wrapped lines, and links a syntax error to its line", async () => {
+    const { page, editor } = await open();
+    await page.setInputFiles("#log-file", write("broken.yaml", SITE.replace("lpl }", "lpl")));
+    await press(page, "broken.yaml, line");
+    const selected = await editor.evaluate(({ value, selectionStart, selectionEnd }) =>
+      value.slice(selectionStart, selectionEnd),
+    );
+    expect(selected).toMatch(/^(radio|sensor):/);
+    // The numbers belong to a copy of the text, which must be as high as the field's own.
+    const [own, copy, first, second] = await editor.evaluate((field) => {
+      const lines = field.previousElementSibling;
+      return [field.scrollHeight, lines.clientHeight, ...[...lines.children].map((line) => line.clientHeight)];
+    });
+    expect([own, first > second, await overflowOf(page)]).toEqual([copy, true, 0]);
+  });
+
+  it("applies each question's answer by a click, but not over later edits", async () => {
+    const { page, editor } = await open();
+    const asking = SITE.replace(", listening: lpl", "").replace(/^channel.*\n/m, "");
+    await page.setInputFiles("#log-file", write("asking.yaml", asking));
+    const use = (word: string) =>
+      page.locator(".problem-answer", { hasText: word }).getByRole("button", { name: "Use this answer" }).first();
+    await use("office").click();
+    await expectText(page, expect.stringContaining("office"));
+    await page.locator(".problem-answer button:enabled").first().waitFor();
+    await editor.press("Enter");
+    expect(await use("lpl").isDisabled()).toBe(true);
+    await press(page, "Simulate this text");
+    await use("lpl").click();
+    await page.locator(".ask-figures").waitFor();
+    expect(await editor.inputValue()).toContain("# a comment");
+    expect(parse(await editor.inputValue())).toMatchObject({
+      channel: { environment: "office" },
+      protocols: parse(SITE).protocols,
+    });
+  });
+
+  it("keeps typed text through another example and a reload, until it is discarded", async () => {
+    const { page, editor } = await open();
+    await press(page, "Write a scenario");
+    await expectText(page, expect.stringContaining("title"));
+    await editor.fill("title: [unfinished");
+    await press(page, "The temperature of a machine");
+    await page.locator(".log-form").waitFor();
+    await press(page, "Write a scenario");
+    await expectText(page, "title: [unfinished");
+    await page.reload();
+    await expectText(page, "title: [unfinished");
+    await press(page, "Discard the edits");
+    await expectText(page, expect.stringContaining("compare:"));
+  });
+
+  it("keeps typed text on a report through closing, a missed alarm, a control, its own simulation and a reload", async () => {
+    expect(await called("run", write("site.yaml", SITE), "--out", join(folder, "run"))).toMatchObject({ code: 0 });
+    const { page, editor } = await open("run/report.html");
+    await press(page, "Edit the scenario");
+    await expectText(page, expect.stringContaining("My cellar"));
+    const typed = SITE.replace("count: 2", "count: 3");
+    await editor.fill(typed);
+    await press(page, "Close “The scenario”");
+    await page.locator("[data-column=missed] button").dispatchEvent("click");
+    await page.getByRole("slider", { name: "number of sensors" }).press("End");
+    await press(page, "Close “What if?”");
+    await press(page, "Edit the scenario");
+    await expectText(page, typed);
+    await press(page, "Simulate this text");
+    await page.locator(".ask-status", { hasText: /^3 / }).waitFor();
+    expect(await page.getByRole("button", { name: "Discard the edits" }).count()).toBe(0);
+    await page.reload();
+    await expectText(page, typed);
+  });
+});

@@ -1,6 +1,5 @@
 /** What the user says about a log: the roles of its columns, and what its format leaves open. */
 import type { DateOrder } from "../../../models/data/table/calendar.ts";
-import type { FarReadingAnswer } from "../../../models/sensor/far-readings.ts";
 
 export interface LogHints {
   /** Time column: "Date + Time" for two columns; "count (ms)" gives the unit of `count`. */
@@ -19,7 +18,7 @@ export interface LogHints {
   readonly timezone?: string | undefined;
   readonly decimal?: "point" | "comma" | undefined;
   /** What the readings are that lie far from the rest. */
-  readonly farReadings?: FarReadingAnswer | undefined;
+  readonly farReadings?: "faults" | "events" | undefined;
 }
 
 /** The value of `--node`, `--event` or `--metric` that names no column. */

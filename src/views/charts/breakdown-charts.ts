@@ -18,7 +18,6 @@ import {
 } from "../../../reports/charts/spec-helpers.ts";
 import { COLOUR_RANGE, INK } from "../../../reports/charts/theme.ts";
 import { printable } from "../../../reports/terminal-text.ts";
-import { findCurrentPerJ } from "../../run/energy/first-depleted-node.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
 import type { ByLayer, EnergyByState, Metrics, RunResult } from "../../run/result/result.ts";
 import type { RunTables } from "../../run/tables/table-schemas.ts";
@@ -169,8 +168,12 @@ const STATES: readonly (readonly [keyof EnergyByState, string])[] = [
  */
 function firstToDieBars(result: RunResult, states: typeof STATES): Bar[] | undefined {
   const bars = Object.entries(result.protocols).map(([protocol, { firstBattery, metrics }]) => {
-    const perJ = firstBattery && findCurrentPerJ(firstBattery, metrics.meanCurrentA);
-    return perJ ? { protocol, values: states.map(([state]) => orZero(firstBattery.drainJ![state]) * perJ) } : undefined;
+    const { meanCurrentA } = metrics;
+    const energiesJ = states.map(([state]) => orZero(firstBattery?.drainJ?.[state]));
+    const totalJ = sumOf(energiesJ);
+    return meanCurrentA && totalJ > 0
+      ? { protocol, values: energiesJ.map((energyJ) => (meanCurrentA * energyJ) / totalJ) }
+      : undefined;
   });
   return bars.every((bar) => bar !== undefined) ? bars : undefined;
 }

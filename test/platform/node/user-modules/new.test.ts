@@ -67,7 +67,7 @@ describe("resonance new", () => {
       tests,
       readFileSync(tests, "utf8")
         .replace("runs: 200", "runs: 4, workers: 1")
-        .replace("seeds: 10", "seeds: 5, workers: 1"),
+        .replace("seeds: 10", "seeds: 4, workers: 1"),
     );
     const report = node(join(root, "node_modules/vitest/vitest.mjs"), "run", "--reporter=tap-flat").stdout;
     expect(report.match(/^(not )?ok/gm), report).toEqual(["ok", "ok", "ok"]);

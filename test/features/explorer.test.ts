@@ -43,11 +43,13 @@ describe("the explorer", () => {
     for (const { places } of views) expect(new Set(places.map(([arm]) => arm))).toEqual(new Set(arms.keys()));
   });
 
-  it("marks the ineligible points of the trade-off", async () => {
+  it("marks the ineligible points of the trade-off, if a question is asked", async () => {
     const lossy = madeUp({ thresholds: [0.1, 0.9] });
-    const svg = await renderSpec(exploredView(lossy).explorer!.tradeOff!);
+    const openPointsIn = async (study) =>
+      (await renderSpec(exploredView(study).explorer!.tradeOff!)).match(/<path[^>]*"point"[^>]*fill="#ffffff"/g);
     // Each of the three protocols misses 70 % of the alarms at 0.9.
-    expect(svg.match(/<path[^>]*"point"[^>]*fill="#ffffff"/g)).toHaveLength(3);
+    expect(await openPointsIn({ ...lossy, verdict: { by: "lifetime" } })).toHaveLength(3);
+    expect(await openPointsIn(lossy)).toBeNull();
   });
 
   it("has every mark inside its own interval", () => {

@@ -37,7 +37,7 @@ export function collectRunWarnings(
   world: World,
   record: RunRecord,
   isProjected: boolean,
-  hasSensors = false,
+  hasSensors: boolean,
 ): Diagnostic[] {
   const loadCause = hasDisStorm(world, record.traffic) ? DIS_STORM : undefined;
   return [

@@ -195,7 +195,7 @@ describe("the argument of list", () => {
     expect(names("scenario").filter((path) => !path.startsWith("references."))).toEqual([
       ...settings,
       "include",
-      ...["tuned", "tuned.protocol", "tuned.radio", "tuned.cutShort"],
+      ...["tuned", "tuned.protocol", "tuned.radio", "tuned.cutShort", "tuned.hash"],
       "resolved",
       "security",
       "routing",

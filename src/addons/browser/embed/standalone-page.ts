@@ -32,6 +32,7 @@ html{scroll-padding-top:0}
 .log-gist:empty,.log-subject:empty{display:none}
 .log-subject{font-weight:600}
 .log-subject+div>*>.verdict{margin-top:1rem}
+.live-place:not(:has(.live-choices)) .live-edit .live-head button{display:none}
 .log-place strong{font-size:1.25rem}
 #log-file{position:absolute;clip-path:inset(50%);width:1px;height:1px}
 .log-place>*{min-width:0;max-width:100%}

@@ -75,14 +75,18 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
   };
 }
 
+const CHANGE_NOTE =
+  "An arrow starts at the figure before the change. Ratios (×) to that figure are taken on each seed.";
+
 /** All that the panel shows, and what repeats it. */
 function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, instructions: string): Answer {
   const { site, table, footnote, warnings, derived, command, scenario } = update;
+  const changes = formatChanges(listChanges(state));
   return createAnswer({
     title: state.adjustable.title,
     facts: [site],
-    tables: [{ ...table, notes: [footnote] }],
-    headline: [formatChanges(listChanges(state)) || "Baseline"],
+    tables: [{ ...table, notes: changes === "" ? [footnote] : [CHANGE_NOTE, footnote] }],
+    headline: [changes || "Baseline"],
     method: describeOrigin(state),
     warnings,
     sections: [

@@ -38,7 +38,7 @@ export const WHAT_IF_STYLE = `
 .as-columns .arms tbody tr{display:contents}
 .as-columns .arms tbody tr>:is(th,td){display:flex;flex-direction:column;grid-column:auto;position:relative;min-width:0;padding:.25rem .15rem;border:0;text-align:left;overflow-wrap:normal}
 .as-columns .arms tbody tr>th{font-size:.68rem;font-weight:600;justify-content:end}
-.as-columns .arms tbody tr>td{padding-top:1.3rem;border-top:1px solid var(--grid)}
+.as-columns .arms tbody tr>td{justify-content:end;padding-top:1.3rem;border-top:1px solid var(--grid)}
 .as-columns .arms td::before{content:none}
 .as-columns .arms tr:first-child td::before{content:attr(data-title);position:absolute;top:.2rem;white-space:nowrap;font-size:.72rem;font-weight:600;color:var(--ask-soft)}
 .ask-figures .estimates.arms th[scope=row]{width:auto}

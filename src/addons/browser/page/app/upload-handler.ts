@@ -192,6 +192,8 @@ export class UploadHandler {
     isCurrent: () => boolean,
   ): Promise<RunSpec> {
     const { engine } = this.#stage;
+    this.#prompt = undefined;
+    place.replaceChildren();
     const listed = await fetchResponse(engine, { kind: "files", scenario: text }, "files").catch(() => {});
     const { scenario, names } = listed ?? { scenario: text, names: [] };
     if (names.length === 0 || !isCurrent()) return { name, scenario };

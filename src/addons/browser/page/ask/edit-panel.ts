@@ -32,6 +32,7 @@ export class EditPanel {
   /** The scenario that the page shows, with the changes of the controls. */
   #shown: RunSpec;
   #shownText: string | undefined;
+  #submissions = 0;
 
   /** @param onEdited receives a valid scenario that replaces the shown one */
   constructor(engine: Engine, shown: RunSpec, editing: Editing, onEdited: (spec: RunSpec) => void) {
@@ -68,12 +69,14 @@ export class EditPanel {
   async #submit(): Promise<void> {
     const { source, complete, onAccepted } = this.#editing;
     const { text } = this.#editor;
+    const submission = ++this.#submissions;
     this.#simulate.disabled = true;
     const spec = await complete(text, this.#shown);
     const { title, problems } = await checkScenario(this.#engine, spec);
+    if (submission !== this.#submissions || !this.element.isConnected) return;
     this.#simulate.disabled = false;
-    if (!this.element.isConnected) return;
     this.showProblems(problems);
+    if (text !== this.#editor.text) this.#withdrawAnswers();
     if (title === undefined) return;
     // Its paths may have become the bare names of its input files.
     if (readDraft(source) === text) writeDraft(source, spec.scenario);
@@ -101,6 +104,8 @@ export class EditPanel {
   }
 
   #keep(text: string): void {
+    // An earlier text may wait for an input file that this one does not read.
+    this.#simulate.disabled = false;
     this.#withdrawAnswers();
     writeDraft(this.#editing.source, text);
     this.#showEdits();

@@ -60,6 +60,11 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
       SITE.replace(/^sensor.*/m, "sensor: { kind: csv, file: data/log.csv, timestamp: time, value: value }"),
     );
     await press(page, "Simulate this text");
+    await page.getByText("needs log.csv").waitFor();
+    // The text can still be changed and tried while a file is awaited.
+    await editor.fill((await editor.inputValue()).replace("log.csv", "other.csv"));
+    await press(page, "Simulate this text");
+    await page.getByText("needs other.csv").waitFor();
     await page.setInputFiles(".log-shown input[type=file]", write("log.csv", LOG));
     await page.getByRole("heading", { name: "My cellar" }).waitFor();
     await page.getByRole("slider", { name: "number of sensors" }).press("End");

@@ -144,8 +144,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   ],
   "src/addons/browser/page/ask/": [
     "src/addons/browser/page/ask/",
-    "src/addons/browser/page/page-files.ts",
-    "models/base/shell-command.ts",
+    ...["page-files", "result-files", "drafts", "offered-answers"].map((name) => `src/addons/browser/page/${name}.ts`),
+    "reports/answer/answer.ts",
     "reports/answer/html.ts",
     "reports/page/embedded-simulator.ts",
     ...PAGE_UI,

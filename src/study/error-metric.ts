@@ -1,7 +1,7 @@
 /** The metric in which the quality of the subscribers' estimates is compared, and when two values count as equal. */
 import { UNKNOWN_SHARE_MAX } from "../run/evaluation/reading-errors.ts";
 import { parseLimits, parseObjective } from "../run/expect/parse-verdict.ts";
-import { ABSOLUTE_ERRORS, isAbsoluteError } from "../run/metrics/registry.ts";
+import { ABSOLUTE_ERRORS, findErrorShare, isAbsoluteError } from "../run/metrics/registry.ts";
 import { type Estimate, estimateMetric } from "./estimate.ts";
 import type { Arm, Study } from "./study.ts";
 
@@ -61,6 +61,12 @@ export function toShownError(study: ErrorStudy, metric: string): string {
   return absolute !== undefined && !namesShare && isMeasured(study, metric) && isMeasured(study, absolute)
     ? absolute
     : metric;
+}
+
+/** For the names "error" and "overall error", the metric that a study's tables show under that heading. */
+export function findShownError(study: ErrorStudy, name: string | undefined): string | undefined {
+  const share = name === undefined ? undefined : findErrorShare(name);
+  return share && toShownError(study, share);
 }
 
 /** The normalised twin of an error in the readings' unit, for thresholds that no unit may move. Any other metric stays. */

@@ -3,7 +3,14 @@
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { readMetricValue } from "../../run/expect/parse-amount.ts";
 import { operandsOf } from "../../run/metrics/metric-columns.ts";
-import { describeMetric, findMetric, isRecorded, metricParts, suggestMetric } from "../../run/metrics/registry.ts";
+import {
+  describeMetric,
+  findErrorShare,
+  findMetric,
+  isRecorded,
+  metricParts,
+  suggestMetric,
+} from "../../run/metrics/registry.ts";
 import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import type { MatchTarget } from "../../study/conclusion/index.ts";
@@ -106,7 +113,7 @@ export function parseTarget(text: string, site?: Pick<Study, "sensorUnit">): Mat
   const [name, amount, ...rest] = text.split("=").map((part) => part.trim());
   if (amount === undefined || name === "" || rest.length > 0)
     throw new PlotError(`--at ${text} is not a metric with one value: write it like --at rmse=0.5.`);
-  const parsed = readMetricValue(name, amount, describeMetric(resolveMetric(name, "--at")));
+  const parsed = readMetricValue(name, amount, describeMetric(findErrorShare(name) ?? resolveMetric(name, "--at")));
   if ("expected" in parsed)
     throw new PlotError(
       `--at ${text}: expected ${parsed.expected}${parsed.hint === undefined ? "." : ` (${parsed.hint}).`}`,

@@ -6,11 +6,14 @@
  */
 
 import { joinList } from "../../../models/base/text-format.ts";
+import type { Settings } from "../../scenario/resolved.ts";
 import { describeValue, didYouMean, excerpt, type InvalidValue } from "../../scenario/value-error.ts";
 import { QuestionError } from "../input-error.ts";
 import { operandsOf, splitGroupPath } from "../metrics/metric-columns.ts";
 import {
+  ABSOLUTE_ERRORS,
   describeMetric,
+  findErrorShare,
   findMetric,
   isAbsoluteError,
   isNamedCounter,
@@ -158,7 +161,8 @@ function readClaim(claim: string): Claim | ExpectationError {
     return { found: describeValue(claim), expected: `a metric, a comparison and a value, ${EXAMPLE}`, hint };
   }
   const name = claim.slice(0, match.index).trim();
-  const metric = resolveMetric(name);
+  // The value's unit chooses the form of an error.
+  const metric = resolveMetric(findErrorShare(name) ?? name);
   if ("expected" in metric) return metric;
   const comparison = COMPARISONS[match[0].toLowerCase()];
   const value = claim.slice(match.index + match[0].length).trim();
@@ -282,10 +286,13 @@ export function metricNameError(name: string, groups: readonly string[]): Expect
 }
 
 /** The `show` field of a result or study, from names that were validated earlier. */
-export function showField({ show }: { readonly show?: readonly string[] | undefined }): {
-  readonly show?: readonly string[];
-} {
-  return show === undefined ? {} : { show: [...new Set(show.flatMap((name) => findMetric(name)?.path ?? []))] };
+export function showField({ show, sensor, verdict }: Settings): { readonly show?: readonly string[] } {
+  if (show === undefined) return {};
+  // "error" is the table's own column, which has the share in these cases.
+  const limited = metricsRead(parseExpectations(verdict?.require));
+  const isShare = String(sensor?.kind) === "quantities" || limited.some((path) => ABSOLUTE_ERRORS.has(path));
+  const paths = show.flatMap((name) => (isShare ? findErrorShare(name) : undefined) ?? findMetric(name)?.path ?? []);
+  return { show: [...new Set(paths)] };
 }
 
 /** The error for a metric of a group that the scenario does not name. */

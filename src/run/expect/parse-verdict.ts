@@ -51,9 +51,15 @@ export function parseObjective(by: string | undefined): StatedObjective | undefi
   return parsed === undefined || "expected" in parsed ? undefined : parsed;
 }
 
-function readObjective(by: string): StatedObjective | ExpectationError {
+/** Splits an objective into the metric's name, as written, and its direction, if it has one. */
+export function splitObjective(by: string): { readonly name: string; readonly direction: string | undefined } {
   // "max latency" is a metric's own name.
   const [, direction, name = by.trim()] = (findMetric(by) ? null : /^(min|max)\s+(.*)$/iu.exec(by.trim())) ?? [];
+  return { name, direction };
+}
+
+function readObjective(by: string): StatedObjective | ExpectationError {
+  const { name, direction } = splitObjective(by);
   const entry = findMetric(name);
   if (entry === undefined) {
     const parts = metricParts(name);

@@ -1,10 +1,11 @@
 /** The headings that tables print instead of a metric's label, by its path. The registry accepts each as a name. */
 
 export const SUMMARY_HEADINGS: { readonly [path: string]: string | undefined } = {
-  nrmse: "error",
+  // Of two metrics with one heading, it names the first.
   rmse: "error",
-  overallNrmse: "overall error",
+  nrmse: "error",
   overallRmse: "overall error",
+  overallNrmse: "overall error",
   downS: "total downtime",
   meanCurrentA: "current",
   bytesOnAir: "on air",

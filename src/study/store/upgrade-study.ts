@@ -8,6 +8,7 @@ import {
 } from "../../../models/base/diagnostics/diagnostic.ts";
 import { withEncodingTime } from "../../run/store/encoding-time.ts";
 import { inferStep, type StoredEncoder } from "../../run/store/filter-step.ts";
+import { withFormerError } from "../../run/store/former-error.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { mergeOccurrences, warningTexts } from "../diagnostics.ts";
 import type { Arm, ConditionOutcome, Study, TestedCondition } from "../study.ts";
@@ -28,7 +29,7 @@ interface TextWarnings {
 }
 
 export function upgradeStudy(stored: Study, store: SweepStore): Study {
-  const { settingWarnings = [], ...study }: Study & TextWarnings = stored;
+  const { settingWarnings = [], ...study }: Study & TextWarnings = withFormerError(stored);
   const { arms, flip, added, conditions, gridConditions } = study;
   const upgradeArms = (some: readonly Arm[]): readonly Arm[] =>
     some.map((arm) =>

@@ -16,6 +16,12 @@ import type { InvalidSetting, SettingPath } from "./value-error.ts";
 const MAX_PLACES = 6;
 const MAX_KEYS_BESIDE_HINT = 12;
 
+/** What users call a filter's setting. Each protocol has at most one of these names. */
+const isFilterName = (key: string): boolean => ["deadband", "delta", "threshold"].includes(fold(key));
+
+const isFilter = (key: string, parameter: Parameter): boolean =>
+  isFilterName(key) && declaresFilter(parameter) === true;
+
 /** The paths of the rows' own settings that pass a test. */
 function listRowSettings(root: FreeSettings, isWanted: (key: string, parameter: Parameter) => boolean): string[] {
   return rowsOf({ protocols: expandShortForm(["protocols"], root.protocols) }).flatMap(({ name, parameters }) =>
@@ -43,18 +49,37 @@ function listPaths(members: Parameters, written: unknown, outer: string): string
   });
 }
 
-/** The paths in a scenario that end in a key, the shortest first. */
-function listPlaces(root: FreeSettings, key: string): readonly string[] {
+/** The paths in a scenario that an unknown key may stand for, the shortest first. */
+function listPlaces(root: FreeSettings, at: SettingPath): readonly string[] {
+  const key = String(at.at(-1));
+  // Other settings of these names, such as the encoder's deadband, would load and filter nothing.
+  if (isFilterName(key)) {
+    const ofRows = listRowSettings(root, isFilter);
+    return root.compare !== undefined || ofRows.length === 0 ? ["compare.deadband", ...ofRows] : ofRows;
+  }
   // Only conditions write a planned channel.
   const { plannedChannel, ...settings } = scenarioDescription.settings;
-  // The time between samples or messages is often typed as an interval.
-  const names = fold(key) === "interval" ? ["interval", "every"] : [fold(key)];
+  // The time between samples or messages is often typed as an interval, but not in another section.
+  const mayBeEvery = (path: string) => fold(key) === "interval" && (at.length === 1 || path.startsWith(`${at[0]}.`));
+  const isMeant = (path: string) => {
+    const name = fold(path.split(".").at(-1)!);
+    return name === fold(key) || (name === "every" && mayBeEvery(path));
+  };
   const paths = listPaths({ ...settings, repeat: repeatSetting }, root, "");
-  const ofSite = paths.filter((path) => names.includes(fold(path.split(".").at(-1)!)));
   const ofRows = listRowSettings(root, (own) => fold(own) === fold(key));
-  const isFilter = ["threshold", "delta"].includes(fold(key));
-  const ofCompare = isFilter && root.compare !== undefined ? ["compare.deadband"] : [];
-  return [...ofCompare, ...ofSite, ...ofRows].toSorted((a, b) => a.split(".").length - b.split(".").length);
+  return [...paths.filter(isMeant), ...ofRows].toSorted((a, b) => a.split(".").length - b.split(".").length);
+}
+
+/** Names the filter of a row, or else the kinds that have one. */
+function rowFilterHint(root: FreeSettings, row: string): string {
+  const own = listRowSettings(root, isFilter).find((path) => path.startsWith(`protocols.${row}.`));
+  if (own !== undefined) return `write it as ${own}`;
+  const kinds = Object.keys(scenarioDescription.protocol.catalogue).flatMap((kind) =>
+    Object.entries(findProtocol(kind)!.parameters).flatMap(([key, parameter]) =>
+      isFilter(key, parameter) ? `${kind} (${key})` : [],
+    ),
+  );
+  return `this kind of protocol has no such setting. The kinds with a filter are ${joinList(kinds, "and")}`;
 }
 
 /** Suggests the right place for a key that exists at the top level, in another section or in another protocol. */
@@ -67,6 +92,7 @@ function misplacedKeyHint(path: SettingPath, root: FreeSettings): string | undef
   }
   if (path[0] === "protocols") {
     if (path.length > 3 && ["radio", "rpl"].includes(String(path[2]))) return undefined;
+    if (path.length === 3 && isFilterName(key)) return rowFilterHint(root, String(path[1]));
     const kinds = Object.keys(protocol.catalogue).filter((kind) => Object.hasOwn(findProtocol(kind)!.parameters, key));
     if (kinds.length > 0) return `${key} is a setting of ${joinList(kinds, "or")}`;
   }
@@ -74,7 +100,7 @@ function misplacedKeyHint(path: SettingPath, root: FreeSettings): string | undef
   if (key === path[0] && path.length > 1) return undefined;
   if (path.length > 1 && Object.hasOwn(settings, key))
     return `${key} applies to the whole scenario: put it at the top level, beside protocols`;
-  const places = listPlaces(root, key).filter((place) => place.split(".").length > 1 && place !== path.join("."));
+  const places = listPlaces(root, path).filter((place) => place.split(".").length > 1 && place !== path.join("."));
   return places.length === 0 ? undefined : `write it as ${joinList(places.slice(0, MAX_PLACES), "or")}`;
 }
 

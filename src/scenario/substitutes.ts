@@ -41,6 +41,16 @@ const TOPOLOGIES: Hints = {
     "for nodes that all reach the gateway directly, and also hear each other, write `topology: complete`. To let the radio's range decide, replace topology with a nodes.placement of the kind disc",
 };
 
+const BATTERIES: Hints = {
+  "mains usb":
+    "name the nodes on mains power instead, as in `nodes: { mains: [node-1, node-2] }`, and on IEEE 802.15.4 write `radio: { listening: always-on, leaves: sleepy-leaf }`",
+};
+
+const SENSORS: Hints = {
+  "sine sinusoid daily diurnal":
+    "for readings that follow a cycle, adapt `sensor: { kind: episodes, every: 5 min, baseline: 21 °C, noise: 0.1 °C, cycle: { every: 24 h, amplitude: 2 °C }, episode: { every: 12 h, lasts: 1 h, magnitude: [5 °C, 10 °C] } }`",
+};
+
 const PERIODIC = "`traffic: { kind: periodic, every: 5 min, size: 20 B }`";
 
 /** The baseline, the noise and an episode's magnitude, for quantities that vary around a level. */
@@ -70,12 +80,13 @@ const OBJECTIVES: Hints = {
   radiotxpower: findInstead("radio.txPower: [-8 dBm, 8 dBm]"),
 };
 
-/** The hint for an unknown kind of the radio, topology, sensor or protocol at `path`, if it has a substitute. */
+/** The hint for an unknown kind of the radio, topology, battery, sensor or protocol at `path`, if it has a substitute. */
 export function substituteForKind(path: SettingPath, kind: string): string | undefined {
   if (path.length === 2 && path[0] === "protocols") return findHint(PROTOCOLS, kind);
   if (path.at(-1) === "radio") return findHint(RADIOS, kind);
   if (path.at(-1) === "topology") return findHint(TOPOLOGIES, kind);
-  return path.at(-1) === "sensor" ? sensorHint(normalise(kind)) : undefined;
+  if (path.at(-1) === "battery") return findHint(BATTERIES, kind);
+  return path.at(-1) === "sensor" ? (findHint(SENSORS, kind) ?? sensorHint(normalise(kind))) : undefined;
 }
 
 /** The hint for an unknown key, if it has a substitute. */

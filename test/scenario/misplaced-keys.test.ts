@@ -24,6 +24,30 @@ describe("an unknown key that belongs elsewhere", () => {
     expect(hintsWith("protocols.resonance.batch=5 min")).toEqual([expect.stringMatching(/batch.*mqtt, /)]);
   });
 
+  it.each(["deadband", "delta", "threshold"])("is sent only to settings that filter, if it is named %s", (name) => {
+    const placesOf = (path: string) => hintsWith(`${path}=5 Hz`)[0]?.match(/\b[\w-]+(?:\.[\w-]+)+/gu) ?? [];
+    expect(placesOf(`sensor.${name}`)).toEqual(["protocols.resonance.threshold"]);
+    // Plain MQTT has no filter, and no setting elsewhere gives it one.
+    expect(placesOf(`protocols.mqtt.${name}`)).toEqual([]);
+    expect(hintsWith(`protocols.mqtt.${name}=5 Hz`)).toEqual([expect.stringContaining("mqtt-deadband")]);
+    if (name !== "threshold")
+      expect(placesOf(`protocols.resonance.${name}`)).toEqual(["protocols.resonance.threshold"]);
+  });
+
+  it("is not sent to the sensor's period if it is an interval of the radio", () => {
+    expect(hintsWith("interval=1 s")).toEqual([expect.stringContaining("sensor.every")]);
+    expect(hintsWith("radio={ kind: ieee802154, listening: { kind: tsch, interval: 1 s } }")).toEqual([undefined]);
+  });
+
+  it.each([
+    ["node: node-1, for: 1 min", "who"],
+    ["who: [node-1], duration: 1 min", "for"],
+  ])("gets its own section's word for the same thing first: %s", (keys, word) => {
+    expect(hintsWith(`faults=[{ kind: down, at: 1 min, ${keys} }]`)).toContainEqual(
+      expect.stringMatching(`^did you mean ${word}\\?`),
+    );
+  });
+
   it("gets no hint if no section has it", () => {
     expect(hintsWith("protocols.mqtt.xylophone=1")).toEqual([undefined]);
     expect(hintsWith("protocols.mqtt.qos=1")).toEqual([]);

@@ -49,12 +49,13 @@ it.each([
   ...["min nodes.gateways", "max nodes.count", "min radio.txPower"].map((by) => `verdict: { by: ${by} }`),
   "channel: { walls: 3 }",
   "interference: wifi",
+  "battery: mains",
   "battery: { kind: cr2032, temperature: -20 °C }",
 ])("shows lines that run in place of %s", (line) => {
   expectRemedyToRun(SITE, parse(line));
 });
 
-it.each(["temperature", "humidity", "pressure", "CO2", "soil-moisture", "door", "bme280", "periodic"])(
+it.each(["temperature", "humidity", "pressure", "CO2", "soil-moisture", "door", "bme280", "periodic", "sine"])(
   "shows lines that run in place of the sensor %s",
   (kind) => {
     expectRemedyToRun({ ...SITE, traffic: undefined }, { sensor: { kind, every: "1 min" } });
@@ -67,6 +68,13 @@ it.each(["thread", "lorawan"])("shows lines that run on a topology in place of t
 
 it.each(["star", { kind: "star" }])("shows lines that run in place of the topology %j", (topology) => {
   expectRemedyToRun({ ...SITE, radio: undefined, nodes: { count: 2 } }, { topology });
+});
+
+it("shows protocols that run in place of compare on a radio without MQTT", () => {
+  const site = { ...SITE, radio: "ble", traffic: undefined, protocols: undefined, sensor: "vibration" };
+  const { problems } = parseScenario(stringify({ ...site, compare: { deadband: "5 Hz" } }), FILE);
+  const [line] = problems.flatMap(({ hint }) => hint?.match(/protocols: .*/u) ?? []);
+  expect(() => runText(stringify(withAnswers({ ...site, ...parse(line) })))).not.toThrow();
 });
 
 it("shows the names that a pattern stands for", () => {

@@ -1,14 +1,25 @@
 // `understood` detects a log's format and returns its summary. In 2026, Berlin's clocks change on 29 March and 25 October.
 
 import { describe, expect, it } from "vitest";
+import { toLogText } from "../../../../models/data/table/sample.ts";
+import { detectAnyLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import { understood } from "./support.ts";
 
-/** Half-hourly rows in Berlin local time: 12 hours give 24 rows, which span 11.5 h. */
-function berlin(from: string, hours: number): string {
+/** Rows in Berlin local time, by default half-hourly: 12 hours give 24 rows, which span 11.5 h. */
+function berlin(from: string, hours: number, periodMin = 30): string {
   const format = new Intl.DateTimeFormat("sv", { timeZone: "Europe/Berlin", dateStyle: "short", timeStyle: "medium" });
   const start = Date.parse(from);
-  const rows = Array.from({ length: 2 * hours }, (_, i) => `${format.format(start + i * 1_800_000)},${i % 7}`);
+  const length = (60 * hours) / periodMin;
+  const rows = Array.from({ length }, (_, i) => `${format.format(start + i * periodMin * 60_000)},${i % 7}`);
   return `time,temp\n${rows.join("\n")}\n`;
+}
+
+/** The times of the readings, in minutes since the first. */
+function minutesInBerlin(text: string): number[] {
+  const log = detectAnyLog(toLogText(text), "my.csv", { timezone: "Europe/Berlin" });
+  if ("texts" in log) throw new Error("The log was read as messages.");
+  const [{ timesUs }] = log.recordings.nodes;
+  return Array.from(timesUs, (us) => (us - timesUs[0]) / 60e6);
 }
 
 describe("local times", () => {
@@ -18,6 +29,20 @@ describe("local times", () => {
       expect([log.first.time, log.spanS, log.periodS]).toEqual([from.replace(".000", ""), 11.5 * 3600, 1800]);
       expect(log.warnings).toEqual([]);
     }
+  });
+
+  it.each([10, 20, 30, 60])("every %i min stay evenly spaced when the clocks go back", (periodMin) => {
+    for (const from of ["2026-10-24T20:00:00Z", "2026-10-24T20:05:00Z", "2026-10-24T21:00:00Z"]) {
+      const timesMin = minutesInBerlin(berlin(from, 24, periodMin));
+      expect(timesMin).toEqual(Array.from({ length: (24 * 60) / periodMin }, (_, i) => i * periodMin));
+    }
+  });
+
+  it.each(["02:00", "02:20", "02:50"])("keep a duplicate at %s in the first of the repeated hours", (clock) => {
+    const time = `2026-10-25 ${clock}:00`;
+    const text = berlin("2026-10-24T20:00:00Z", 12, 10);
+    const withDuplicate = minutesInBerlin(text.replace(time, `${time},3\n${time}`));
+    expect(withDuplicate.filter((min) => min % 10 === 0)).toEqual(minutesInBerlin(text));
   });
 
   it("with a repeated hour in autumn are detected without --timezone", () => {

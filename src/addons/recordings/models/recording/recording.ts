@@ -141,10 +141,17 @@ function resolutionOf(timesUs: Float64Array, format: TimeSettings | undefined): 
   return units.find((unitUs) => timesUs.every((us) => us % unitUs === 0)) ?? 1;
 }
 
+/**
+ * An hourly log has the same time twice in a row when the clocks go back. Such a repeat is the hour's second occurrence if the next
+ * reading leaves room for that, and otherwise a duplicate.
+ */
 function toInstants(timesUs: Float64Array, offsets: readonly ZoneOffset[]): void {
   let lastUs = Number.NEGATIVE_INFINITY;
   for (let k = 0; k < timesUs.length; k++) {
-    lastUs = localToUtcUs(timesUs[k], offsets, lastUs);
+    const earliestUs = localToUtcUs(timesUs[k], offsets, lastUs);
+    const laterUs = earliestUs === lastUs ? localToUtcUs(timesUs[k], offsets, lastUs + 1) : earliestUs;
+    const hasRoom = laterUs > earliestUs && k + 1 < timesUs.length && laterUs < localToUtcUs(timesUs[k + 1], offsets);
+    lastUs = hasRoom ? laterUs : earliestUs;
     timesUs[k] = lastUs;
   }
 }

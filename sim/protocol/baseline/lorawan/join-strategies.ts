@@ -38,7 +38,8 @@ export const deviceStacks = {
     againAfterUs: (random) => Math.max(JOIN_ACCEPT_AIRTIME_US, US_PER_S + Math.floor(2 * US_PER_S * random)),
   },
   "lora-basics-modem": {
-    summary: "LoRa Basics Modem 4.8: at data rates in turn, mostly fast ones, with pauses of 100 requests and more",
+    summary:
+      "LoRa Basics Modem 4.8: at data rates in turn, mostly fast ones, with pauses of at least 100 times a request's airtime",
     source:
       "Lora-net/SWL2001 v4.8.0, lorawan_join_management.c; lr1_stack_mac_layer.c: lr1_stack_mac_update; smtc_real.c: " +
       "smtc_real_get_next_tx_dr",

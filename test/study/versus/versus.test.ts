@@ -43,6 +43,19 @@ describe("the pairs", () => {
   });
 
   it.each([
+    { pdr: 0.94, lead: "tree" },
+    { pdr: 0.6, lead: "full" },
+  ])("take $lead if the longer-lived Resonance delivers $pdr, against 0.96 and plain MQTT's 1", ({ pdr, lead }) => {
+    const delivering = (share, days) => ({ days, pdr: share, deliveries: 1000 * share, expectedDeliveries: 1000 });
+    const { pairs } = compare([
+      arm("mqtt", delivering(1, 50)),
+      arm("full", delivering(0.96, 100), RESONANCE),
+      arm("tree", delivering(pdr, 170), RESONANCE),
+    ]);
+    expect(pairs[0].sides[0].protocol).toBe(lead);
+  });
+
+  it.each([
     [60, { protocol: "mqtt", cost: { aspect: "lifetime", values: [100, 60] } }],
     [120, undefined],
   ])("say whether a second Resonance that lasts %i days falls behind plain MQTT", (days, behind) => {

@@ -5,14 +5,23 @@ import { concernsAlarms } from "../run/metrics/registry.ts";
 import { type Decision, type DecisionEntry, findStanding } from "./conclusion/index.ts";
 import { type Arm, slowestAlarmOf } from "./study.ts";
 
-type RowAlarm = SlowestAlarm & { readonly arm: Arm };
+export type RowAlarm = SlowestAlarm & { readonly arm: Arm };
 
 /** The slowest alarm of the rows that decide a question, or without one of all rows; `undefined` if none was measured. */
 export function findDecidingAlarm(decision: Decision): RowAlarm | undefined {
   const { study, isAsked } = decision;
-  const alarms = isAsked ? decidingAlarms(decision) : study.arms.flatMap((arm) => withArm(slowestAlarmOf(arm), arm));
+  const alarms = isAsked ? decidingAlarms(decision) : alarmsOfArms(study.arms);
   return alarms.reduce<RowAlarm | undefined>(slowerAlarm, undefined);
 }
+
+/** The rows that lose an alarm: on the written site, in a test, or under a required condition. */
+export function findLosingArms({ study, groups, isAsked }: Decision): ReadonlySet<Arm> {
+  const alarms = isAsked ? groups.flatMap(({ entries }) => entries.flatMap(alarmsOfEntry)) : alarmsOfArms(study.arms);
+  return new Set(alarms.flatMap(({ arm, delayS }) => (delayS === undefined ? arm : [])));
+}
+
+const alarmsOfArms = (arms: readonly Arm[]): readonly RowAlarm[] =>
+  arms.flatMap((arm) => withArm(slowestAlarmOf(arm), arm));
 
 /** The withheld alarms of the rows that are barred, since a setting mends those; or else the alarms of the rows that the answer names. */
 function decidingAlarms({ groups }: Decision): readonly RowAlarm[] {

@@ -2,12 +2,12 @@
 
 import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import { type Decision, findRejectedEntries } from "../../study/conclusion/index.ts";
-import { findDecidingAlarm } from "../../study/deciding-alarm.ts";
+import { findDecidingAlarm, findLosingArms, type RowAlarm } from "../../study/deciding-alarm.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
 import { type Arm, parametersOf } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
-import { missedAlarmSentences } from "./missed-text.ts";
+import { missedAlarmSentences, otherLosersSentences } from "./missed-text.ts";
 
 /** The wait for a sample is named from this share of the delay on. Our choice. */
 const SAMPLING_SHARE = 0.5;
@@ -17,7 +17,8 @@ const CROSSINGS_REMEDY = "reporting.crossings: sent would send it";
 /** The count of missed alarms, and then the slowest alarm. There is neither without an alarm that the scenario names. */
 export function alarmSentences(decision: Decision): readonly string[] {
   const { study, groups, isAsked } = decision;
-  if (findDecidingAlarm(decision) === undefined || study.hasTexts) return [];
+  const alarm = findDecidingAlarm(decision);
+  if (alarm === undefined || study.hasTexts) return [];
   const rejected = new Set(findRejectedEntries(decision));
   const rows = isAsked
     ? groups.flatMap(({ entries }) => entries.flatMap((entry) => (rejected.has(entry) ? [] : entry.quoted)))
@@ -25,8 +26,19 @@ export function alarmSentences(decision: Decision): readonly string[] {
   const names = new ArmNames(study);
   const nameOf = (arm: Arm): string =>
     names.name({ protocol: arm.protocol, settings: names.distinguishing(parametersOf(arm)) });
-  return [[...missedAlarmSentences(rows, nameOf), ...slowestAlarmSentences(decision)].join(" ")];
+  const others = rows.filter((arm) => arm !== alarm.arm);
+  const isLostUncounted = alarm.delayS === undefined && !isCounted(alarm);
+  const sentences = [
+    ...missedAlarmSentences(rows, nameOf),
+    ...slowestAlarmSentences(decision),
+    ...(isLostUncounted ? otherLosersSentences(others, findLosingArms(decision), nameOf) : []),
+  ];
+  return [sentences.join(" ")];
 }
+
+/** Whether the count of missed alarms has a lost one. It has neither test alarms nor those under a condition. */
+const isCounted = ({ arm, isTest, fault }: RowAlarm): boolean =>
+  !isTest && fault === undefined && (missStatistics(arm)?.missed ?? 0) > 0;
 
 /** Follows a count of the missed alarms. Of an alarm in that count, it states only a cause that a setting removes. */
 export function slowestAlarmSentences(decision: Decision): readonly string[] {
@@ -40,9 +52,8 @@ export function slowestAlarmSentences(decision: Decision): readonly string[] {
   const where = `(${[row, node, fault].filter(Boolean).join(", ")})`;
   const cause = isWithheld ? `, because the filter withheld it; ${CROSSINGS_REMEDY}` : "";
   if (delayS === undefined) {
-    // The count has neither test alarms nor those under a condition.
-    const isCounted = !isTest && fault === undefined && (missStatistics(arm)?.missed ?? 0) > 0;
-    if (isCounted) return isWithheld ? [`The filter withheld a missed alarm ${where}; ${CROSSINGS_REMEDY}.`] : [];
+    if (isCounted(alarm))
+      return isWithheld ? [`The filter withheld a missed alarm ${where}; ${CROSSINGS_REMEDY}.`] : [];
     return [`${isTest ? "A test" : "An"} alarm that lasts ${timeText(lastsS)} never arrives ${where}${cause}.`];
   }
   const isLimited = entries.some(({ limits }) => limits.some(({ decidedBy }) => decidedBy === ALARM_DELAY));

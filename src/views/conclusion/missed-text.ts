@@ -43,9 +43,15 @@ export function missedAlarmSentences(arms: readonly Arm[], nameOf: (arm: Arm) =>
     return [arms.length > 1 ? `No row misses ${all}.` : `${nameOf(arms[0])} does not miss ${all}.`];
   }
   const share = ({ missed, total }: RowMisses): string => `${count(missed)} of ${count(total)}`;
-  const first = `${nameOf(worst.arm)} misses ${share(worst)} ${worst.noun}${worst.scope}`;
-  if (missing.length > NAMED_MAX)
-    return [`${count(missing.length)} of ${count(rows.length)} rows miss alarms. At worst, ${first}.`];
+  const most = `${share(worst)} ${worst.noun}${worst.scope}`;
+  const first = `${nameOf(worst.arm)} misses ${most}`;
+  // To name one of several equal rows would blame it.
+  const equal = missing.filter((row) => share(row) === share(worst)).length;
+  if (equal > 1 && equal === arms.length) return [`Every row misses ${most}.`];
+  if (missing.length > NAMED_MAX) {
+    const atWorst = equal > 1 ? `${count(equal)} rows each miss ${most}` : first;
+    return [`${count(missing.length)} of ${count(rows.length)} rows miss alarms. At worst, ${atWorst}.`];
+  }
   const clear = rows.filter(({ missed }) => missed === 0);
   const clauses = [
     first,
@@ -53,4 +59,18 @@ export function missedAlarmSentences(arms: readonly Arm[], nameOf: (arm: Arm) =>
     ...(clear.length > 0 ? [`${clear.length > 1 ? "the others" : nameOf(clear[0].arm)} none`] : []),
   ];
   return [`${clauses.length === 2 ? clauses.join(", and ") : joinList(clauses)}.`];
+}
+
+/** Follows the sentence on one row's lost alarm, which would otherwise blame that row alone. */
+export function otherLosersSentences(
+  others: readonly Arm[],
+  losing: ReadonlySet<Arm>,
+  nameOf: (arm: Arm) => string,
+): readonly string[] {
+  const losers = others.filter((arm) => losing.has(arm));
+  if (losers.length === 0) return [];
+  if (losers.length === 1) return [`${nameOf(losers[0])} loses an alarm too.`];
+  if (losers.length === others.length) return ["Every other row loses an alarm too."];
+  const subject = losers.length > NAMED_MAX ? `${count(losers.length)} other rows` : joinList(losers.map(nameOf));
+  return [`${subject} lose an alarm too.`];
 }

@@ -31,6 +31,8 @@ it.each([
   { missed: [0, 4], names: ["Bob", "Ann"], figures: [4, 40] },
   { missed: [1, 4, 0, 0], names: ["Bob", "Ann"], figures: [4, 40, 1] },
   { missed: [1, 2, 5, 3, 0], names: ["Cy"], figures: [4, 5, 5, 40] },
+  { missed: [2, 2, 2, 2], names: null, figures: [2, 40] },
+  { missed: [1, 4, 4, 4, 0], names: null, figures: [4, 5, 3, 4, 40] },
   { missed: [0, 0], names: ["Ann"], figures: [40, 7] },
 ])("with $missed missed, they name $names and quote $figures", ({ missed, names, figures }) => {
   const text = textOf(missed);
@@ -46,6 +48,20 @@ it("a logged alarm counts once, however many seeds replay it", () => {
 it("a lost test alarm, which the count leaves out, has its own sentence", () => {
   const text = textOf([0], { figures: { slowestAlarm: { ...LOST, isTest: true } } });
   expect([figuresIn(text), /test alarm/u.test(text)]).toEqual([[40, 60], true]);
+});
+
+it.each([
+  { lost: [1, 0, 0], names: ["Ann"], sentences: 2 },
+  { lost: [0, 1, 1], names: ["Bob", "Cy"], sentences: 3 },
+  { lost: [1, 1, 0, 1], names: ["Ann", "Bob", "Di"], sentences: 3 },
+  { lost: [1, 1, 1], names: ["Ann"], sentences: 3 },
+])("a lost test alarm is told of each row that loses one: $lost", ({ lost, names, sentences }) => {
+  const arms = lost.map((isLost, i) => {
+    const slowestAlarm = { ...(isLost ? LOST : ARRIVED), isTest: true };
+    return arm(Object.keys(TITLES)[i], { events: 10, trueEvents: 10, missedEvents: 0, slowestAlarm }, { kind: "mqtt" });
+  });
+  const [text] = alarmSentences(concludeStudy(studyWith(arms, { protocolTitles: TITLES })));
+  expect([namesIn(text), text.split(". ").length]).toEqual([names, sentences]);
 });
 
 it("a withheld alarm keeps the setting that would send it", () => {

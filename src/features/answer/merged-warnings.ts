@@ -141,11 +141,11 @@ function stateLoss(cause: MissCause, alike: readonly Diagnostic[]): string {
   if (cause === "unknown") return "deliveries are missing, and their cause is not known.";
   const nodes = alike[0].values.nodes as readonly string[];
   // Under `lost`, the nodes are those that were not heard, and not those at which deliveries failed.
-  const areCommon = alike.every(
-    ({ code, values }) => code !== "lost" && !values.isExample && `${values.nodes}` === `${nodes}`,
-  );
+  const areCommon = alike.every(({ code, values }) => code !== "lost" && `${values.nodes}` === `${nodes}`);
+  // The other runs of an example may have other nodes.
+  const opening = alike.some(({ values }) => values.isExample) ? "nodes such as " : "";
   const [during, ...others] = new Set(alike.map(({ values }) => values.during as MissCause | undefined));
-  const where = areCommon ? describeNodes(nodes) : "some nodes";
+  const where = areCommon ? opening + describeNodes(nodes) : "some nodes";
   return joinCause("deliveries are missing", cause, where, others.length === 0 ? during : undefined);
 }
 

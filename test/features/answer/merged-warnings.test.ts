@@ -53,6 +53,14 @@ describe("a merged warning", () => {
     expect(lineFor((protocol) => (protocol === "alpha" ? "jammed" : "partition"))).not.toContain("jamming");
   });
 
+  it("names the node of an outage, although its runs lose different numbers", () => {
+    const { lines } = merge((protocol, place, seed) => {
+      const one = loss(protocol, "low-pdr", Number(seed) + place.length + protocol.length, "receiver-down");
+      return { ...one, values: { ...one.values, nodes: ["gateway"] } };
+    });
+    expect(lines).toEqual([expect.stringContaining("gateway")]);
+  });
+
   it("stands once for nodes that are out of range, and its reason", () => {
     const codes = { line: "relays-asleep", ring: "unreachable-nodes" } as const;
     const { lines } = merge((_, place) => diagnose(codes[place], `${place}.`, { values: { nodes: ["node-3"] } }));

@@ -25,6 +25,8 @@ const FIRST_TAIL_SHARE = 0.05;
 const MIN_READINGS = 6 * MIN_TAIL;
 /** A far reading lies this many widths of the central range outside it. Our choice: few public logs have any. */
 const FAR_WIDTHS = 5;
+/** A reading is also far beyond an empty stretch of this many widths, as it would double the log's range by itself. Our choice. */
+const EMPTY_WIDTHS = 1;
 /** The width counts as at least this many of the log's smallest steps, so that a sensor at rest may move a little. Our choice. */
 const MIN_WIDTH_STEPS = 4;
 
@@ -37,18 +39,40 @@ export const isFar = (value: number, { low, high }: FarLimits): boolean => value
 export function findFarLimits(recordings: readonly Float64Array[]): FarLimits | undefined {
   const sorted = sortedSample(recordings);
   if (sorted.length < MIN_READINGS) return undefined;
-  const first = limitsAround(sorted, FIRST_TAIL_SHARE);
+  const first = limitsAround(centralRange(sorted, FIRST_TAIL_SHARE));
   const near = sorted.filter((value) => !isFar(value, first));
-  const limits = limitsAround(near, TAIL_SHARE);
+  const central = centralRange(near, TAIL_SHARE);
+  const outer = limitsAround(central);
+  const joined = limitsOfJoined(near, central);
+  const limits = { low: Math.max(outer.low, joined.low), high: Math.min(outer.high, joined.high) };
   return recordings.some((values) => values.some((value) => isFar(value, limits))) ? limits : undefined;
 }
 
-function limitsAround(sorted: Float64Array, tailShare: number): FarLimits {
+interface CentralRange {
+  readonly low: number;
+  readonly high: number;
+  /** The log's readings may always lie this far from it. */
+  readonly leastMargin: number;
+}
+
+function centralRange(sorted: Float64Array, tailShare: number): CentralRange {
   const tail = Math.max(MIN_TAIL, Math.floor(tailShare * sorted.length));
   const low = sorted[tail];
   const high = sorted[sorted.length - 1 - tail];
   // In a log that is otherwise constant, the only step is that to a far reading.
   const leastWidth = Math.min(MIN_WIDTH_STEPS * smallestStep(sorted), Math.max(Math.abs(high), 1));
-  const margin = FAR_WIDTHS * Math.max(high - low, leastWidth);
+  return { low, high, leastMargin: FAR_WIDTHS * leastWidth };
+}
+
+function limitsAround({ low, high, leastMargin }: CentralRange): FarLimits {
+  const margin = Math.max(FAR_WIDTHS * (high - low), leastMargin);
   return { low: low - margin, high: high + margin };
+}
+
+/** The limits around the readings that no empty stretch separates from the central range. */
+function limitsOfJoined(sorted: Float64Array, { low, high, leastMargin }: CentralRange): FarLimits {
+  const stretch = Math.max(EMPTY_WIDTHS * (high - low), leastMargin);
+  const lowest = sorted.reduceRight((edge, value) => (value < edge && value >= edge - stretch ? value : edge), low);
+  const highest = sorted.reduce((edge, value) => (value > edge && value <= edge + stretch ? value : edge), high);
+  return { low: lowest - stretch, high: highest + stretch };
 }

@@ -14,15 +14,21 @@ const logs = fc.record({
   swing: fc.constantFrom(0, 5, 200, 250, 500),
   peak: fc.oneof(fc.integer({ min: -9000, max: 9000 }), fc.integer({ min: 450, max: 1000 })),
   peakLength: fc.constantFrom(0, 2, 2, 5, 20),
+  /** The height of a gradual peak, in swings. It widens the range without being far. */
+  rise: fc.constantFrom(0, 4),
   unit: fc.constantFrom(undefined, "W", "%"),
   alarm: fc.constantFrom(undefined, ">=", "<"),
   farReadings: fc.constantFrom("faults", "events"),
 });
 
-function textOf({ step, level, swing, peak, peakLength }) {
+function textOf({ step, level, swing, peak, peakLength, rise = 0 }) {
   const steps = Array.from(
     { length: 200 },
-    (_, i) => level + Math.round(swing * Math.abs(i / 200 - 0.1)) + (i >= 90 && i < 90 + peakLength ? peak : 0),
+    (_, i) =>
+      level +
+      Math.round(swing * Math.abs(i / 200 - 0.1)) +
+      (i >= 90 && i < 90 + peakLength ? peak : 0) +
+      Math.round(rise * swing * Math.max(0, 1 - Math.abs(i - 150) / 4)),
   );
   return logOf(steps.map((count) => Number((count * step).toFixed(4))));
 }

@@ -26,7 +26,7 @@ export interface Table {
   readonly first: readonly string[];
   /** Whether most rows have more cells than there are names. */
   readonly isOverfull: boolean;
-  /** Whether its surplus cells are empty, and yet look pushed out by decimal commas. */
+  /** Whether its surplus cells are empty or end in a text, and yet look pushed out by decimal commas. */
   readonly maySplitDecimals: boolean;
 }
 
@@ -88,12 +88,22 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
     narrowStart: first === top ? undefined : { line: top.line, width: top.cells.length },
     isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
     maySplitDecimals:
-      separator === "comma" && header.names !== undefined && maySplitDecimals(rows, header.names.cells.length),
+      separator === "comma" &&
+      header.names !== undefined &&
+      (maySplitDecimals(rows, header.names.cells.length) || mayPushOutText(rows, columns, header.names.cells.length)),
   };
 }
 
 const hasSplitNumber = ({ cells }: Row): boolean =>
   cells.some((cell, at) => /^[+\u2212-]?\d{1,7}$/.test(cell) && /^\d+$/.test(cells[at + 1] ?? ""));
+
+const hasDecimalPoint = ({ cells }: Row): boolean => cells.some((cell) => /^[+-]?\d{0,7}\.\d+$/.test(cell));
+
+/** Decimal commas push a last column of texts beyond its heading, which then stands over digits. Commas within those texts do not. */
+function mayPushOutText(rows: readonly Row[], columns: readonly Column[], nameCount: number): boolean {
+  if (columns.length <= nameCount || columns.at(-1)!.kind !== "text") return false;
+  return columns[nameCount - 1]?.kind === "number" && rows.some(hasSplitNumber) && !rows.some(hasDecimalPoint);
+}
 
 /**
  * Each decimal comma adds a cell to its row. A separator at the end of each row does too, so a single surplus cell counts only in a table
@@ -106,7 +116,7 @@ function maySplitDecimals(rows: readonly Row[], nameCount: number): boolean {
   const isUsual = (some: readonly Row[]): boolean => some.length * 2 > longer.length;
   if (!isUsual(longer.filter(hasSplitNumber))) return false;
   if (isUsual(longer.filter(({ cells }) => cells.length > nameCount + 1))) return true;
-  if (rows.some(({ cells }) => cells.some((cell) => /^[+-]?\d{0,7}\.\d+$/.test(cell)))) return false;
+  if (rows.some(hasDecimalPoint)) return false;
   // The last row may be cut short.
   const isUneven = rows.slice(0, -1).some(({ cells }) => cells.length === nameCount);
   return isUneven || longer.every(({ cells }) => cells[nameCount - 1] === "");

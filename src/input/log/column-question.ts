@@ -7,6 +7,8 @@ export interface ColumnQuestion {
   readonly flag: "timestamp" | "date-order" | "value" | "node" | "metric" | "event" | "far-readings";
   readonly text: string;
   readonly choices: readonly ColumnChoice[];
+  /** Present if it needs an answer only with this answer to `--value`. */
+  readonly forValue?: string;
 }
 
 export interface ColumnChoice {
@@ -21,17 +23,24 @@ export interface ColumnChoice {
 }
 
 /** The questions that each kind of answer to `--value` leaves open. */
-const LATER_FLAGS = { readings: ["node", "metric"], messages: ["node", "event"], lines: [], nodes: [] } as const;
+const LATER_FLAGS = {
+  readings: ["node", "metric", "far-readings"],
+  messages: ["node", "event"],
+  lines: [],
+  nodes: ["far-readings"],
+} as const;
 
 /**
  * What is left of a question after the earlier answers: the choices that it still has, or none if it is needless.
  * @param earlier the choices that were made for the questions before it
  */
 export function remainingChoices(
-  { flag, choices }: ColumnQuestion,
+  { flag, choices, forValue }: ColumnQuestion,
   earlier: readonly ColumnChoice[],
 ): readonly ColumnChoice[] {
-  const holds = earlier.find(({ holds }) => holds !== undefined)?.holds;
+  const value = earlier.find(({ holds }) => holds !== undefined);
+  if (forValue !== undefined && forValue !== value?.name) return [];
+  const holds = value?.holds;
   if (holds !== undefined && !LATER_FLAGS[holds].some((later) => later === flag)) return [];
   const isTaken = (name: string): boolean => earlier.some((choice) => choice.name === name);
   const left = choices.filter(({ name }) => name === NONE || !isTaken(name));

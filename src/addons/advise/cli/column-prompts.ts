@@ -47,7 +47,8 @@ export const readAsking = Effect.fnUntraced(function* <Flags extends object, Res
     }
     const { questions, sentences } = result;
     if (!(yield* TerminalCapabilities).canPrompt) {
-      const open = Object.fromEntries(questions.map((question) => [keyOf(question), PLACEHOLDERS[question.flag]]));
+      const needed = questions.filter(({ forValue }) => forValue === undefined);
+      const open = Object.fromEntries(needed.map((question) => [keyOf(question), PLACEHOLDERS[question.flag]]));
       return yield* wrongInput(...sentences, `Repeat with your answers: ${commandOf({ ...flags, ...open })}`);
     }
     flags = { ...flags, [keyOf(questions[0])]: yield* askColumn(questions[0]) };

@@ -9,10 +9,10 @@ import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import { DATE_ORDERS, type LogHints, resolveDeclined } from "../../../input/log/log-hints.ts";
 import { isNewestFirst } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
-import { isLineFormat, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
+import { isLineFormat, PREFIX_LENGTH, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
 import { holdsReadings } from "./column-content.ts";
 import { assignRoles, type ColumnRoles } from "./column-roles.ts";
-import { settleFarReadings } from "./far-question.ts";
+import { foreseeFarQuestions, settleFarReadings } from "./far-question.ts";
 import { findTimedTable } from "./find-table.ts";
 import { findLogTable, type LogTable, layoutFormat } from "./log-table.ts";
 import { OpenQuestionsError } from "./open-questions.ts";
@@ -25,7 +25,7 @@ import { type DetectedLog, readReadings } from "./read-readings.ts";
  * @throws SettingError if it is unreadable
  */
 export function detectAnyLog(text: LogText, fileName: string, hints: LogHints): DetectedLog | DetectedTextLog {
-  const log = openLog(text, fileName, hints, findLogTable);
+  const log = openAnyLog(text, fileName, hints);
   const [value] = log.roles.values;
   if (value.kind !== "text" || (!isLineFormat(log.format.separator) && holdsReadings(value)))
     return settleFarReadings(readReadings(log), text, hints.farReadings);
@@ -48,13 +48,25 @@ export function detectTextLog(text: LogText, fileName: string, hints: LogHints =
   return readMessages(openLog(text, fileName, hints, findLogTable));
 }
 
+/** Adds the questions about far readings to those about the columns. */
+function openAnyLog(text: LogText, fileName: string, hints: LogHints) {
+  const open = (answers: LogHints) => openLog(text, fileName, { ...hints, ...answers }, findLogTable);
+  try {
+    return open({});
+  } catch (error) {
+    if (!(error instanceof OpenQuestionsError) || hints.farReadings !== undefined) throw error;
+    const far = foreseeFarQuestions(error.questions, text, (answers) => readReadings(open(answers)));
+    throw new OpenQuestionsError([...error.questions, ...far], fileName);
+  }
+}
+
 function openLog(text: LogText, fileName: string, requested: LogHints, findTable: typeof findLogTable) {
   rejectUnsupportedFormat(text.slice(0, 256), fileName);
   const nulCount = countStrayNuls(text);
   if (nulCount === 0) readTextPrefix(text.pieces(), fileName);
   const { logTable, timeQuestions } = findTableOrAsk((hints) => findTable(text, fileName, hints), requested);
   // In a table, a NUL may stand for a lost digit.
-  if (nulCount > 0 && logTable.table.separator !== "lines") readTextPrefix(text.pieces(), fileName);
+  if (nulCount > 0 && logTable.table.separator !== "lines") rejectStrayNuls(text, fileName);
   const hints = resolveDeclined(requested, logTable.table.columns);
   const { questions, ...roles } = assignRoles(text, logTable, hints, fileName);
   const open = [...timeQuestions, ...questions];
@@ -90,6 +102,18 @@ function findTableOrAsk(
     const text = `${error.sentences[0]} Which is it?`;
     return { logTable: findTable({ ...hints, ...answer }), timeQuestions: [{ flag, text, choices }] };
   }
+}
+
+/** Refuses a table as the sensor's reader would, but names the line, since the rest of the file is text. */
+function rejectStrayNuls(text: LogText, fileName: string): void {
+  const prefix = text.slice(0, PREFIX_LENGTH);
+  const at = prefix.indexOf("\0");
+  if (at < 0) return;
+  throw new LogError({
+    path: "file",
+    cause: `Line ${prefix.slice(0, at).split("\n").length} of ${fileName} has NUL bytes, as a logger leaves them when its power fails`,
+    cure: "Delete each line that has them",
+  });
 }
 
 /** Text has at most this share of control characters; random bytes have ten times as many. Our choice. */

@@ -31,6 +31,6 @@ export {
   distinctNames,
   markReceiverFields,
 } from "./table/columns.ts";
-export { defaultFormat, readTextPrefix } from "./table/default-format.ts";
+export { defaultFormat, PREFIX_LENGTH, readTextPrefix } from "./table/default-format.ts";
 export { isLineFormat, SEPARATORS, type SeparatorName, type TableFormat } from "./table/format.ts";
 export { LineTally } from "./table/line-tally.ts";

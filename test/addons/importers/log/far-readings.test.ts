@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { findFarLimits, isFar } from "../../../../models/sensor/far-readings.ts";
+import { remainingChoices } from "../../../../src/input/log/column-question.ts";
 import { assertProperty, checkProperty, reach } from "../../../support/properties.ts";
 import { logOf, wave } from "../../../support/reading-logs.ts";
 import { choicesOf, questionsOf, understood } from "./support.ts";
@@ -53,6 +54,16 @@ describe("the rule for far readings", () => {
     expect(farOf(values)).toEqual([]);
   });
 
+  const room = Array.from({ length: 600 }, (_, i) => Math.round(230 + 30 * Math.sin(i / 20)) / 10);
+
+  it.each([0, 33, 85])("finds a lone %d among temperatures of 20 to 26", (glitch) => {
+    expect(farOf(room.with(300, glitch))).toEqual([glitch]);
+  });
+
+  it("finds none in a peak that rises gradually to the same height", () => {
+    expect(farOf(room.toSpliced(300, 3, 29, 33, 30))).toEqual([]);
+  });
+
   it("finds a glitch in a constant log", () => {
     expect(farOf([...Array(100).fill(20.5), 3316])).toEqual([3316]);
   });
@@ -74,6 +85,20 @@ describe("a log with far readings", () => {
   it("is read with faults as if their cells were empty, even in its first row", () => {
     const faulty = understood(logOf(values.with(0, -2000)), { farReadings: "faults" });
     expect(faulty).toEqual(understood(logOf(values.with(0, "").with(40, "").with(200, ""))));
+  });
+
+  it("gets that question together with those about its columns, for the columns that have them", () => {
+    const clean = wave(300, 21);
+    const log = logOf(
+      values.map((value, i) => `${clean[i]},${value}`),
+      "timestamp,a,b",
+    );
+    const [value, ...far] = questionsOf(log);
+    expect(far.map(({ forValue }) => forValue)).toEqual(["b", "all"]);
+    expect(far[0].text).toContain(questionsOf(log, { value: "b" })[0].text);
+    const openAfter = (choice) => far.filter((question) => remainingChoices(question, [choice]).length > 0);
+    expect(value.choices.map(openAfter)).toEqual([[], [far[0]], [far[1]]]);
+    expect(questionsOf(log, { farReadings: "faults" })).toEqual([value]);
   });
 
   it("keeps events", () => {

@@ -24,6 +24,13 @@ describe("commas between both columns and decimals", () => {
     expect(read).toThrow(expect.objectContaining({ path: "format.decimal" }));
   });
 
+  it("are refused although the last column holds texts", () => {
+    const rows = whole.map((cell) => `${cell},25,door shut`);
+    const read = (heading) => understood(logOf(rows, heading), hints);
+    expect(() => read("time,temp,remark")).toThrow(expect.objectContaining({ path: "format.decimal" }));
+    expect(read("time,temp,humidity,remark").rows).toBe(60);
+  });
+
   it.each([
     ["whole numbers", whole.map((cell) => `${cell},1003,7,`), {}],
     ["decimal points", whole.map((cell) => `${cell},1003,4.5,`), {}],
@@ -31,6 +38,10 @@ describe("commas between both columns and decimals", () => {
   ])("are not seen in a trailing separator after %s", (_, rows, more) => {
     expect(understood(logOf(rows, "time,temp,pressure,lat"), { ...hints, ...more }).first.value).toBe(25);
   });
+});
+
+it("names the line of a table in which a power cut left NULs", () => {
+  expect(() => understood(logOf(wave(60, 25).with(40, "\0\0\0")))).toThrow(/^Line 42 /);
 });
 
 it("asks for the unit of bare times in a named column, and gives the span of messages", () => {

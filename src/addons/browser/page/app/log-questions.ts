@@ -27,13 +27,15 @@ export function createQuestionForm(
     ...fields.map(({ element }) => element),
     make("p", {}, make("button", { type: "submit", class: "log-go" }, "Read the log")),
   );
-  form.addEventListener("change", () => {
+  const narrowAll = (): void => {
     const earlier: ColumnChoice[] = [];
     for (const [at, { narrow, chosen }] of fields.entries()) {
       narrow(remainingChoices(questions[at], earlier));
       earlier.push(...[chosen() ?? []].flat());
     }
-  });
+  };
+  narrowAll();
+  form.addEventListener("change", narrowAll);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const answers = fields.map(({ answer }, at) => [questions[at].flag, answer()]);

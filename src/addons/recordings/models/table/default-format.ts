@@ -5,7 +5,7 @@ import { type ColumnNames, columnNames } from "./columns.ts";
 import { SEPARATORS, type SeparatorName, type TableFormat } from "./format.ts";
 
 /** Characters searched for the header. */
-const PREFIX_LENGTH = 65_536;
+export const PREFIX_LENGTH = 65_536;
 const CANDIDATES: readonly SeparatorName[] = ["comma", "semicolon", "tab"];
 
 /**

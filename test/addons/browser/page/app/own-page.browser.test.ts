@@ -183,6 +183,19 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(await page.inputValue("[name=far-readings]")).toBe("faults");
   });
 
+  it("asks about far readings in the same form, once a column that has them is chosen", async () => {
+    const { page } = opened;
+    const rows = wave(60, 48).map((value, i) => `${value},${i === 9 ? 3316 : value}`);
+    await page.setInputFiles("#log-file", temporary.write("two-glitch.csv", logOf(rows, "timestamp,a,b")));
+    const far = page.locator("[name=ask-far-readings]:visible");
+    await page.selectOption("[name=ask-value]", "a");
+    expect(await far.count()).toBe(0);
+    await page.selectOption("[name=ask-value]", "b");
+    await far.selectOption("faults");
+    await page.click(".log-questions button");
+    await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("59 readings");
+  });
+
   it("analyses and animates a mesh from a link file and a position file", async () => {
     const { page, complaints } = opened;
     await dropFiles(page, { "where.csv": PLACES, "heard.csv": LINKS });

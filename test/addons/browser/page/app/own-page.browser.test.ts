@@ -24,7 +24,7 @@ const LONG_WAIT = { timeout: 30_000 };
 /** Two hours with two alarms. Both are smaller steps than the initial warm-up, so a deadband of that size misses them. */
 const LOG = `time,<b>value</b>\n${Array.from({ length: 120 }, (_, i) => {
   const time = new Date(Date.UTC(2024, 2, 4) + i * 60_000).toISOString();
-  return `${time},${i === 0 ? 15 : i % 50 > 45 ? 21 : 20 + (i % 5) / 10}`;
+  return `${time},${i < 3 ? 15 : i % 50 > 45 ? 21 : 20 + (i % 5) / 10}`;
 }).join("\n")}\n`;
 const SCENARIO = `title: Three nodes
 duration: 10 min

@@ -83,7 +83,7 @@ it.each([1e-4, 1, 1e4])("readings that are scaled by %d give the same comparison
 
 describe.each(
   [...ABSOLUTE_ERRORS].flatMap(([share, absolute]) =>
-    namesOfMetric(share).flatMap((name) => (/error/u.test(name) ? { name, share, absolute } : [])),
+    namesOfMetric(absolute).flatMap((name) => (/error/u.test(name) ? { name, share, absolute } : [])),
   ),
 )("a number after $name", ({ name, share, absolute }) => {
   const asking = (limit: string) => [{ verdict: { require: [limit] } }, { expect: [limit] }];

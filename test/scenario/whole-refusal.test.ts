@@ -284,10 +284,10 @@ describe("a log's columns", () => {
     expect(sensor).toMatchObject({ timestamp: "time", value: "temperature", node: "bed" });
   });
 
-  it("include an evident one of nodes, which none declines", () => {
-    const options = optionsFor("timestamp,bed,value");
+  it.each(["bed", "node"])("include an evident one of nodes, headed %s, which none declines", (heading) => {
+    const options = optionsFor(`timestamp,${heading},value`);
     expect(pathsOf(logSite(), options)).toEqual(["sensor.node"]);
-    for (const node of ["bed", "none"]) expect(pathsOf(logSite(`, node: ${node}`), options)).toEqual([]);
+    for (const node of [heading, "none"]) expect(pathsOf(logSite(`, node: ${node}`), options)).toEqual([]);
   });
 
   it("come together with the unit of bare times", () => {

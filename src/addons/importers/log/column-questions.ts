@@ -65,15 +65,11 @@ function findQuestions(log: LogText, fileName: string, key: string, written: Wri
   const has = (name: string): boolean => table.columns.some((column) => column.name.toLowerCase() === name);
   const value = written.value ?? (has(key) ? key : undefined);
   const hints = { value, node: written.node === NONE ? null : written.node, metric: null, event: null };
-  const { questions, values, unread, timesUs } = assignRoles(log, logTable, hints, fileName);
+  const { questions, values, node, unread, timesUs } = assignRoles(log, logTable, hints, fileName);
   const choicesOf = (flag: ColumnQuestion["flag"]) => questions.find((question) => question.flag === flag)?.choices;
-  const evident =
-    written.node === undefined
-      ? findNodeColumn(
-          unread.filter(({ name }) => name !== written.event),
-          timesUs,
-        )
-      : undefined;
+  // A column headed `node` has its role here, but the sensor reads it only if the scenario names it.
+  const others = unread.filter(({ name }) => name !== written.event);
+  const evident = written.node === undefined ? (node ?? findNodeColumn(others, timesUs)) : undefined;
   const names = evident && new Set(evident.cells).size > 1 ? [evident.name] : [];
   // A column of the other type, or that of the nodes, cannot be meant.
   const suits = ({ name }: ColumnChoice): boolean =>

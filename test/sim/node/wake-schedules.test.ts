@@ -123,12 +123,18 @@ describe("a rhythm with a rate", () => {
     vi.spyOn(WakeSchedules.prototype, "set").mockImplementation(function (node, beatUs, periodUs, guardUs) {
       set.call(this, node, beatUs, periodUs, guardUs, 0);
     });
-    expect(await checkProperty(law, CASES)).toMatchObject({ failed: true, errorInstance: { message: "Property failed by returning false" } });
+    expect(await checkProperty(law, CASES)).toMatchObject({
+      failed: true,
+      errorInstance: { message: "Property failed by returning false" },
+    });
   });
 
   it("breaks that law if it does not follow a clock's fault", async () => {
     vi.spyOn(WakeSchedules.prototype, "clockRateChanged").mockReturnValue();
-    expect(await checkProperty(law, CASES)).toMatchObject({ failed: true, errorInstance: { message: "Property failed by returning false" } });
+    expect(await checkProperty(law, CASES)).toMatchObject({
+      failed: true,
+      errorInstance: { message: "Property failed by returning false" },
+    });
   });
 });
 

@@ -423,7 +423,7 @@ it.each([
   ["an empty file", "", /no measurement/],
   ["a sensor log", "time,value\n1,2\n", /no measurement/],
   ["other JSON", '{"a": 1}', /no measurement/],
-  ["a list of edges", "from,to\na,b\n", /no measurement/],
+  ["a list of edges", "from,to\na,b\n", /lacks a column "pdr"/],
   ["dead links alone", "from,to,pdr\na,b,0\n", /no measurement/],
   ["a ratio above 1", "from,to,pdr,rssi\na,b,7,-80\n", /delivery ratio.* line 2\b/],
   ["more received than sent", "from,to,sent,received,snr\na,b,8,9,1\n", /delivery ratio.* line 2\b/],

@@ -146,9 +146,11 @@ protocols: { mqtt: }
     expect(validation!.errors).not.toEqual([]);
     const worst = Math.max(...validation!.errors.map(({ highRatio }) => highRatio));
     expect(validation!.text).toContain(worst.toFixed(1));
-    expect(resultText(result, {})).toBe(resultText(older, {}));
+    const inBrief = / Real nodes have drained [\d.]+ to ([\d.]+) times as fast\./;
+    expect(inBrief.exec(squeezed(resultText(result, {})))![1]).toBe(worst.toFixed(1));
+    expect(squeezed(resultText(result, {})).replace(inBrief, "")).toBe(squeezed(resultText(older, {})));
     for (const render of [renderTable, resultMarkdown])
-      expect(squeezed(render(result))).toBe(`${squeezed(render(older))} ${validation!.text}`);
+      expect(squeezed(render(result)).replace(inBrief, "")).toBe(`${squeezed(render(older))} ${validation!.text}`);
     expect(answerLatex(runAnswer(result))).toContain(validation!.text);
     expect(answerHtml(runAnswer(result)).markup).toContain(validation!.text);
   });

@@ -43,6 +43,8 @@ export class Realm {
 
   constructor() {
     const { global, adopt } = this;
+    // V8 creates `Temporal` in the realm that first reads it. Read from outside, it would be our own, and lose its clock to the program's.
+    vm.runInContext("Temporal", global);
     const { prototype, resolve } = global.Promise;
     const { then } = prototype;
     if (!isHooked) installHooks();

@@ -124,6 +124,8 @@ describe("a program has no access", () => {
     );
     vi.unstubAllEnvs();
     expect(crashes).toEqual([]);
+    // The simulator keeps its own clock.
+    expect(Temporal.Now.instant().epochMilliseconds).toBeGreaterThan(Date.UTC(2020));
     expect(lines).toEqual([
       "instant 2001-02-03T20:00:01.5Z",
       "plainDateISO 2001-02-03",

@@ -57,7 +57,7 @@ describe("a warning about some runs", { timeout: 120_000 }, () => {
 
   it.each([
     ["1", false],
-    ["3", true],
+    ["4", true],
   ])("says whether the table has its seed, where fresh seeds confirm a choice: --seed %s", async (seed, isFresh) => {
     const rivals = SITE.replace("send-all: {}", "send-all: {}, coap: {}");
     const text = `${rivals}sweep: { radio.retries: [2, 3] }\nverdict: { require: [lifetime >= 1 d] }`;

@@ -53,7 +53,7 @@ it.each([
     JSON.parse(new RegExp(`id="${id}">(.*?)</script>`, "s").exec(page)[1]),
   );
   const { arms } = await loadStoredStudy(out);
-  const digests = new Set();
+  const runs = new Set();
   for (const { arm, seed, scenario = own.scenario, inputs = own } of scenes) {
     const files = { ...inputs.files, ...Object.fromEntries(inputs.missing.map((file) => [file, LOGS[file]])) };
     const answers = [...handleSimulationRequest({ id: 1, kind: "run", asked: { scenario, seed, files } })];
@@ -61,9 +61,11 @@ it.each([
     const cell = `${arms.find(({ id }) => id === arm).cell}`;
     const stored = JSON.parse((await called("run", out, "--cell", cell, "--seed", seed, "--json")).stdout);
     const { digest, metrics } = stored.protocols.deadband;
-    const { updates, framesOnAir } = metrics;
-    expect(answers.at(-2).result.protocols.deadband).toMatchObject({ digest, metrics: { updates, framesOnAir } });
-    digests.add(digest);
+    const { updates, framesOnAir, samples } = metrics;
+    const expected = { digest, metrics: { updates, framesOnAir, samples } };
+    expect(answers.at(-2).result.protocols.deadband).toMatchObject(expected);
+    // A longer run in which nothing more is sent has the same digest.
+    runs.add(`${digest} ${samples}`);
   }
-  expect(digests.size).toBe(sites);
+  expect(runs.size).toBe(sites);
 });

@@ -16,9 +16,9 @@ async function textsOf(id: string, made: Made, sensorUnit: string | null = null)
 describe("numbers in charts", () => {
   it.each([
     // [chart, scale, one label that must appear]
-    ["energy", 1, "20 µW"],
-    ["energy", 1e8, "2 kW"],
-    ["energy", 1e5, "2 W"],
+    ["energy", 1, "500 mJ"],
+    ["energy", 1e8, "100 MJ"],
+    ["energy", 1e5, "100 kJ"],
     ["bytes", 1, "400 kB"],
     ["bytes", 1e-5, "8 B"],
     ["latency", 1, "100 ms"],

@@ -55,7 +55,7 @@ it.each([
   { lost: [0, 1, 1], names: ["Bob", "Cy"], sentences: 3 },
   { lost: [1, 1, 0, 1], names: ["Ann", "Bob", "Di"], sentences: 3 },
   { lost: [1, 1, 1], names: ["Ann"], sentences: 3 },
-])("a lost test alarm is told of each row that loses one: $lost", ({ lost, names, sentences }) => {
+])("each row that loses a test alarm is named: $lost", ({ lost, names, sentences }) => {
   const arms = lost.map((isLost, i) => {
     const slowestAlarm = { ...(isLost ? LOST : ARRIVED), isTest: true };
     return arm(Object.keys(TITLES)[i], { events: 10, trueEvents: 10, missedEvents: 0, slowestAlarm }, { kind: "mqtt" });

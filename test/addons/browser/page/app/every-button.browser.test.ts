@@ -41,7 +41,7 @@ async function open(file: string, width: number) {
   return { page, complaints };
 }
 
-/** Unfolds the page, and presses its first usable button that is not yet pressed, before it can be drawn anew. One that saves is only marked. */
+/** Unfolds the page, and presses its first usable button that is not yet pressed, before it is redrawn. One that saves is only marked. */
 const PRESS_NEXT = `(pressed, later) => {
   for (const fold of document.querySelectorAll("details")) fold.open = true;
   document.querySelector("[data-next]")?.removeAttribute("data-next");

@@ -4,10 +4,11 @@ import type { FrameQueries } from "../../../sim/net/frame-details.ts";
 import type { FrameOutcome } from "../../../sim/net/frame-outcome.ts";
 import type { World } from "../../../sim/world.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
+import { NodeLog } from "./node-log.ts";
 import type { Recorder } from "./recorder.ts";
 import { WastedTime } from "./wasted-time.ts";
 
-/** The losses and wasted spans that are kept, at 16 and 32 bytes each. Our choice. */
+/** The losses and wasted spans that are kept, at 24 and 32 bytes each. Our choice. */
 const LOSSES_MAX = 1_000_000;
 
 /**
@@ -44,6 +45,10 @@ const KIND_INDEX = new Map<string, number>(
 );
 const LINK_LOSS = KIND_INDEX.get("link-loss");
 const NONE = -1;
+/** The fields of a loss: its time, and a code for its sender and kind. */
+const AT_US = 0;
+const CODE = 1;
+const FIELDS = 2;
 /** Consecutive wasted attempts share one span. */
 const ATTEMPT = { fresh: 0, wasted: 1, afterWaste: 2 } as const;
 
@@ -77,9 +82,9 @@ export class LossRecord implements Recorder {
   private linkLayer!: Pick<FrameQueries, "describeFrame">;
   /** The time from which there was no room for losses. */
   fullUs = Number.POSITIVE_INFINITY;
-  /** By receiver, pairs of a time and a code for sender and kind. A node's own drops have itself as the sender. */
-  private readonly entries: (number[] | undefined)[];
-  /** By sender: the addressee of its latest frame, and the place of the code if the frame was lost there. */
+  /** By receiver. A node's own drops have itself as the sender. */
+  private readonly entries: NodeLog;
+  /** By sender: the addressee of its latest frame, and the place of the entry if the frame was lost there. */
   private readonly addressee: Int32Array;
   private readonly latestLoss: Int32Array;
   /** By sender: the addressee of its ACK on air. A lost ACK loses no message. */
@@ -91,7 +96,7 @@ export class LossRecord implements Recorder {
   private room: number;
 
   constructor(nodes: number, warmupUs = 0, capacity = LOSSES_MAX) {
-    this.entries = new Array(nodes).fill(undefined);
+    this.entries = new NodeLog(nodes, FIELDS);
     this.addressee = new Int32Array(nodes).fill(NONE);
     this.latestLoss = new Int32Array(nodes).fill(NONE);
     this.acknowledged = new Int32Array(nodes).fill(NONE);
@@ -124,7 +129,7 @@ export class LossRecord implements Recorder {
       (loss !== NONE || isWasted) &&
       to === this.addressee[node] &&
       (this.linkLayer.describeFrame(node, to, frame).attempt ?? 1) > 1;
-    if (isRetry && loss !== NONE) this.entries[to]![loss] = NONE;
+    if (isRetry && loss !== NONE) this.entries.values[loss + CODE] = NONE;
     if (isRetry && isWasted) this.wasted.extend(node, startUs);
     this.attempt[node] = isRetry && isWasted ? ATTEMPT.afterWaste : ATTEMPT.fresh;
     this.startUs[node] = startUs;
@@ -151,11 +156,12 @@ export class LossRecord implements Recorder {
     if (this.room === 0 || atUs < this.warmupUs) return;
     const kind = KIND_INDEX.get(name);
     if (kind === undefined) return;
-    this.entries[to] ??= [];
-    const length = this.entries[to].push(atUs, from * KINDS.length + kind);
+    const at = this.entries.append(to);
+    this.entries.values[at + AT_US] = atUs;
+    this.entries.values[at + CODE] = from * KINDS.length + kind;
     if (--this.room === 0) this.fullUs = atUs;
     if (to !== this.addressee[from]) return;
-    this.latestLoss[from] = length - 1;
+    this.latestLoss[from] = at;
     if (kind === LINK_LOSS) this.addWasted(from, to, atUs);
   }
 
@@ -170,12 +176,12 @@ export class LossRecord implements Recorder {
 
   /** The losses on a link in a closed interval; with `from` equal to `to`, that node's own drops. */
   between(from: number, to: number, fromUs: number, untilUs: number): { kind: LossKind; atUs: number }[] {
-    const entries = this.entries[to] ?? [];
+    const { values } = this.entries;
+    const [places, first] = this.entries.seek(to, AT_US, fromUs);
     const found = [];
-    const first = bisectFirst(-1, entries.length / 2, (pair) => entries[2 * pair] >= fromUs);
-    for (let at = 2 * first; at < entries.length && entries[at] <= untilUs; at += 2) {
-      const kind = entries[at + 1] - from * KINDS.length;
-      if (kind >= 0 && kind < KINDS.length) found.push({ kind: KINDS[kind], atUs: entries[at] });
+    for (let i = first; i < places.length && values[places[i] + AT_US] <= untilUs; i++) {
+      const kind = values[places[i] + CODE] - from * KINDS.length;
+      if (kind >= 0 && kind < KINDS.length) found.push({ kind: KINDS[kind], atUs: values[places[i] + AT_US] });
     }
     return found;
   }

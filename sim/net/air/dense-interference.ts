@@ -151,13 +151,23 @@ class DenseCcaTracker {
     return Math.max(this.peakUnits[node], this.powers.at(node));
   }
 
-  /** Call it after adding power and before removing it. */
-  note(): void {
+  /** Call it after adding power. */
+  noteRise(): void {
     const { nodes, fromUs, powers, peakUnits } = this;
     const { nowUs } = this.clock;
     for (let i = 0; i < this.count; i++) {
       const node = nodes[i];
       if (fromUs[node] <= nowUs) peakUnits[node] = Math.max(peakUnits[node], powers.at(node));
+    }
+  }
+
+  /** Call it before removing power. A node that has a peak has seen the last rise, so only the others need the sum. */
+  noteFall(): void {
+    const { nodes, fromUs, powers, peakUnits } = this;
+    const { nowUs } = this.clock;
+    for (let i = 0; i < this.count; i++) {
+      const node = nodes[i];
+      if (fromUs[node] <= nowUs && peakUnits[node] === 0) peakUnits[node] = powers.at(node);
     }
   }
 }
@@ -188,11 +198,11 @@ export class DenseInterference extends Interference {
   begin(transmitter: number): void {
     this.change(transmitter, 1);
     this.matrix.add(transmitter);
-    this.ccaTracker.note();
+    this.ccaTracker.noteRise();
   }
 
   end(transmitter: number, isCredited: boolean): void {
-    this.ccaTracker.note();
+    this.ccaTracker.noteFall();
     if (isCredited) this.change(transmitter, -1);
     else this.subtractPower(transmitter);
     this.matrix.remove(transmitter);

@@ -54,14 +54,17 @@ function splitExtraBytes(study: Study, arm: Arm, rival: Arm): readonly ExtraPart
   const ofMessages = keptShare(meanOf(rival, "transmissions") / meanOf(arm, "transmissions"));
   const ofForwards = floods(arm) ? keptShare(sendsPerMessage(rival) / sendsPerMessage(arm)) : 1;
   const bytesOf = (side: Arm, purpose: BytePurpose): number => meanOf(side, `bytesByPurpose.${purpose}`);
-  const messageBytes = sumBy(PER_MESSAGE, (purpose) => bytesOf(arm, purpose));
+  // A node that sleeps deeply connects again for each message.
+  const reconnects = footingOf(study, arm).listening === "deep-sleep";
+  const perMessage: readonly BytePurpose[] = reconnects ? [...PER_MESSAGE, "connecting"] : PER_MESSAGE;
+  const messageBytes = sumBy(perMessage, (purpose) => bytesOf(arm, purpose));
   return [
     { purpose: "messages", bytes: messageBytes * (1 - ofMessages) },
     { purpose: "flood", bytes: messageBytes * ofMessages * (1 - ofForwards) },
     ...BYTE_PURPOSES.map((purpose) => ({
       purpose,
       bytes:
-        bytesOf(arm, purpose) * (PER_MESSAGE.includes(purpose) ? ofMessages * ofForwards : 1) - bytesOf(rival, purpose),
+        bytesOf(arm, purpose) * (perMessage.includes(purpose) ? ofMessages * ofForwards : 1) - bytesOf(rival, purpose),
     })),
   ];
 }

@@ -19,14 +19,16 @@ const NOUNS: { readonly [cause in EnergyCause]: string } = {
  * "chiefly through more idle listening"; "" if no cause is known.
  * @param subject the side of which the sentence speaks
  */
-export function causeClause({ extraEnergy, claim, sides }: VersusPair, subject: 0 | 1): string {
+export function causeClause({ extraEnergy, claim, sides, isByFilter }: VersusPair, subject: 0 | 1): string {
   if (extraEnergy === undefined) return "";
   // Wi-Fi's light sleep is booked as idle listening, although most of its current flows between the beacons.
   const sleepsLightly = sides[1 - claim!.subject].footing.listening === "light-sleep";
-  const nounOf = ({ cause }: ExtraEnergy): string =>
-    cause === "idleListening" && sleepsLightly ? "light sleep" : NOUNS[cause];
   const amount = subject === claim!.subject ? "less" : "more";
-  return `chiefly through ${extraEnergy.map((part) => `${amount} ${nounOf(part)}`).join(", and ")}`;
+  const phraseOf = ({ cause }: ExtraEnergy): string => {
+    if (cause === "traffic" && isByFilter) return "sending fewer messages";
+    return `${amount} ${cause === "idleListening" && sleepsLightly ? "light sleep" : NOUNS[cause]}`;
+  };
+  return `chiefly through ${extraEnergy.map(phraseOf).join(", and ")}`;
 }
 
 /**

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { BYTE_PURPOSES } from "../../../src/run/base/metric-types.ts";
 import { withComparison } from "../../../src/study/versus/versus.ts";
+import { causeClause } from "../../../src/views/versus/cause-text.ts";
 import { extraBytesText } from "../../../src/views/versus/extra-bytes-text.ts";
 import { runText } from "../../support/scenarios.ts";
 import { arm, compare } from "./made-arms.ts";
@@ -44,6 +45,18 @@ describe("the extra bytes of made-up arms", () => {
     ]);
     expect(pairOf(lean, flood).extraBytes.parts).toEqual([{ purpose: "flood", bytes: 9000 }]);
     expect(pairOf({ ...lean, routeHops: { mean: 10 } }, flood).extraBytes.parts[0].purpose).toBe("payloads");
+  });
+
+  it("include the connections of plain MQTT's further messages only where its nodes connect for each", () => {
+    const pairWith = (listening) => {
+      const drawing = (traffic) => ({ days: 100 / traffic, footing: { listening, currentsA: { traffic } } });
+      const plain = { ...sending({ payloads: 4500, connecting: 20_000 }), transmissions: 90, ...drawing(5) };
+      return pairOf(plain, { ...LEAN, transmissions: 10, ...drawing(1) }, { kind: "mqtt" });
+    };
+    const [deep, light] = [{ "deep-sleep": 1 }, { "light-sleep": 1 }].map(pairWith);
+    expect([deep.isByFilter, deep.extraBytes]).toEqual([true, undefined]);
+    expect([light.isByFilter, light.extraBytes.parts[0].purpose]).toEqual([undefined, "connecting"]);
+    expect([deep, light].map((pair) => /fewer messages/u.test(causeClause(pair, 0)))).toEqual([true, false]);
   });
 
   it("are absent with equal bytes, with an objection, for plain MQTT's further messages, and in older results", () => {

@@ -160,6 +160,11 @@ describe("a sentence", () => {
     { about: "a rival that gains", claim: claimOf(TRIPLE, { subject: 1 }), words: /^Plain .* Lead\.$/u },
     { about: "a price", claim: priced, words: /, but with more error\D+4\.0\D+2\.0/u },
     { about: "a gain and a price", claim: { ...priced, gains: [FEWER_BYTES] }, words: /with 75 %.*, but more error/u },
+    {
+      about: "a price after a range, which claims no gain",
+      claim: claimOf({ ...TIE, isUncertain: true }, { prices: [ERROR] }),
+      words: /CI\), and with more error/u,
+    },
     { about: "a missed limit", missedLimit: LIMIT, words: /, but misses the limit/u },
     { about: "a doubtful limit", claim: priced, missedLimit: { metric: "nrmse" }, words: /, and may miss the limit/u },
     { about: "misread texts", contrasts: misread, words: /, but 25 %.*misread/u },
@@ -227,6 +232,15 @@ describe("a sentence", () => {
     it("credits both filters after their tie, with the lead's gains in quality but not in cost", () => {
       expect(lineAfterTie()).toMatch(/^Both last /u);
       expect(figuresIn(lineAfterTie())).toEqual([3, 6, 8]);
+    });
+
+    it("names the cause of their gain", () => {
+      const currentsA = { traffic: 1 };
+      const plain = { rival: { footing: { currentsA: { traffic: 3 } } }, isByFilter: true };
+      const extraEnergy = [{ cause: "traffic", currentA: 2 }];
+      expect(lineAfterTie({ rival: { footing: { currentsA } } }, { ...plain, extraEnergy })).toMatch(
+        /^Both .*fewer messages/u,
+      );
     });
 
     it("quotes a range where the two filters' figures differ", () => {

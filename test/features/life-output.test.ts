@@ -107,6 +107,15 @@ describe("without a followed life", () => {
     expect(lifeNotes(study, study.arms)[0].match(/\d+/g)!.map(Number)).toEqual([2, 4, 3, 4, 2, 3]);
   });
 
+  it("protocols with the same deaths share one clause", () => {
+    const world = () => ({ deaths: 2, serviceDays: { tenthLost: 3, halfLost: null, allLost: null } });
+    const study = studyOf(
+      ["mqtt", "coap"].map((protocol) => ({ protocol, energyJ: 1, world })),
+      1,
+    );
+    expect(lifeNotes(study, study.arms)[0].match(/\d+/g)!.map(Number)).toEqual([2, 3]);
+  });
+
   it("a run of an earlier release keeps its chart of living nodes", () => {
     const { deadByDays, unservedByDays, serviceDays, ...metrics } = metricsOf(dead);
     const protocols = { "send-all": { ...dead.result.protocols["send-all"], metrics } };

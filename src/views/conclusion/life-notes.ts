@@ -1,6 +1,7 @@
 /** What a result states about its lifetimes and deaths, beside its table and in the page's simulator. */
 
 import { count, formatTwoDigits } from "../../../models/base/number-format.ts";
+import { joinList } from "../../../models/base/text-format.ts";
 import { S_PER_DAY } from "../../../models/base/units.ts";
 import { chooseTimeUnit } from "../../../reports/charts/chart-values.ts";
 import type { Decision } from "../../study/conclusion/index.ts";
@@ -75,36 +76,40 @@ export function followedLifeNotes(shown: readonly Arm[]): readonly string[] {
   ];
 }
 
-/** The marks of lost service, the gravest first. */
+/** The marks of lost service, the gravest first. A flow's last packet can precede its node's death by a heartbeat interval. */
 const SERVICE_MARKS = [
-  ["allLost", "service ended"],
-  ["halfLost", "half of the service was lost"],
-  ["tenthLost", "a tenth of the service was lost"],
+  ["allLost", "all flows"],
+  ["halfLost", "half of the flows"],
+  ["tenthLost", "a tenth of the flows"],
 ] as const;
 
 /** Dead nodes send nothing, so the PDR of a dead network can be perfect. */
 function deathNotes(study: Study, shown: readonly Arm[]): readonly string[] {
   const names = new ArmNames(study);
-  const clauses = [...Map.groupBy(shown, ({ protocol }) => protocol)].flatMap(([protocol, arms]) => {
+  const losses = [...Map.groupBy(shown, ({ protocol }) => protocol)].flatMap(([protocol, arms]) => {
     const runs = arms.flatMap(completedRuns);
     const deaths = runs.map((run) => run.deaths);
     if (!deaths.some((dead) => dead > 0)) return [];
-    const name = names.protocol(protocol);
-    return `${formatSpan(deaths, count)} with ${name}${serviceClause(runs)}`;
+    return { name: names.protocol(protocol), dead: formatSpan(deaths, count), service: serviceClause(runs) };
   });
-  if (clauses.length === 0) return [];
-  const text = clauses.join("; ");
+  if (losses.length === 0) return [];
+  const text = Array.from(
+    Map.groupBy(losses, ({ dead, service }) => dead + service).values(),
+    (equal) => `${equal[0].dead} with ${joinList(equal.map(({ name }) => name))}${equal[0].service}`,
+  ).join("; ");
   return [`Nodes died in the run${nameSpans(text)}: ${text}. The PDR counts only what living nodes sent.`];
 }
 
 /** The gravest loss of service in any ordinary run. That of a followed life has its own column. */
 function serviceClause(runs: readonly Measures[]): string {
-  for (const [mark, text] of SERVICE_MARKS) {
+  for (const [mark, flows] of SERVICE_MARKS) {
     const days = runs.flatMap((run) => (isFollowed(run) ? [] : (run.serviceDays?.[mark] ?? [])));
     const some = days.length < runs.length ? ` in ${count(days.length)} of ${count(runs.length)} runs` : "";
     if (days.length === 0) continue;
     // Nodes that were never heard say nothing of the deaths.
-    return days.every((figure) => figure === 0) ? "" : `, where ${text} after ${formatTimeSpan(days)}${some}`;
+    return days.every((figure) => figure === 0)
+      ? ""
+      : `, where ${flows} had delivered their last packet by ${formatTimeSpan(days)}${some}`;
   }
   return "";
 }

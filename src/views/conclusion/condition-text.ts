@@ -403,10 +403,11 @@ function conditionClause(failed: Misses & { readonly name: string }, study: Stud
 /** Why a protocol fails a condition: "PDR 70 %, p90 latency 4.1 s". */
 function missedText({ missed }: Misses, study: Study): string {
   if (missed.length === 0) return "its runs failed";
-  return missed
-    .map(
-      ({ text, metric, value }) =>
-        `${describeMetric(metric).label} ${value === null ? (metric === ALARM_DELAY ? NEVER : "not known") : valueText(metric, value, study)}${text === TARGET_TEXT && missed.length > 1 ? " against the reliability target" : ""}`,
-    )
-    .join(", ");
+  const figures = Map.groupBy(missed, ({ metric, value }) => {
+    const absent = metric === ALARM_DELAY ? NEVER : "not known";
+    return `${describeMetric(metric).label} ${value === null ? absent : valueText(metric, value, study)}`;
+  });
+  return Array.from(figures, ([figure, own]) =>
+    figures.size > 1 && missesOnlyTarget({ missed: own }) ? `${figure} against the reliability target` : figure,
+  ).join(", ");
 }

@@ -2,7 +2,8 @@
 import { beforeAll, expect, it } from "vitest";
 import { toShortForm } from "../../../reports/answer/short-form.ts";
 import { sweep } from "../../../src/index.ts";
-import { concludeStudy, findFailedConditions } from "../../../src/study/conclusion/index.ts";
+import { concludeStudy, findFailedConditions, TARGET_TEXT } from "../../../src/study/conclusion/index.ts";
+import { conditionTables } from "../../../src/views/conclusion/condition-text.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 sweepHere();
@@ -58,6 +59,30 @@ it("the table of conditions is on the screen only where they bar a row, and coun
     ...Array(3).fill("missed (3 of 3)"),
   ]);
   expect(conditionsOnScreen(await swept(siteWith([0.1])))).toBeUndefined();
+});
+
+it("a figure that misses both a limit and the reliability target is printed once", () => {
+  const study = structuredClone(barred.study);
+  const { missed } = study.conditions[0].outcomes.find(({ protocol }) => protocol === "bare");
+  missed.push({ ...missed[0], text: TARGET_TEXT });
+  const { cells } = conditionTables(concludeStudy(study))[0].groups[0].rows.find(({ id }) => id === "bare");
+  expect(cells[1].match(/PDR/gu)).toHaveLength(1);
+});
+
+it("the library's estimates have the error of the tables, also where that is the share", async () => {
+  const { comparison } = await swept({
+    duration: "10 min",
+    nodes: { count: 1 },
+    topology: "line",
+    sensor: {
+      kind: "quantities",
+      quantities: ["a", "b"].map((name) => ({ name, range: [0, 50] })),
+      machine: { every: "10 s", fault: { every: "4 min", lasts: "1 min" } },
+    },
+    protocols: { all: { kind: "send-all" } },
+  });
+  const [{ estimates }] = comparison.groups[0].arms;
+  expect(estimates.error.mean).toBe(estimates.nrmse.mean);
 });
 
 it("the side-by-side table has every limited metric, with the figures of the summary", async () => {

@@ -56,9 +56,9 @@ describe("notes and assumptions of a result", () => {
     expect(withTopicShorterBy(fewer - 1)).toMatchObject({ count: "2", fewer: 1 });
   });
 
-  it("state that nothing is encrypted, for any protocol", () => {
+  it("state that the network does not encrypt, for any protocol", () => {
     for (const protocols of ["{ mqtt: {} }", "{ resonance: { threshold: 0.3 } }"])
-      expect(runText(scenario({ protocols })).assumptions.join("\n")).toMatch(/encrypted.*\bseal\b/);
+      expect(runText(scenario({ protocols })).assumptions.join("\n")).toMatch(/no encryption.*\bsecurity\b/);
   });
 
   it.runIf(hasKind("csv"))("define an event, and warn that a grace period has no effect without events", () => {

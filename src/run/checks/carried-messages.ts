@@ -42,7 +42,9 @@ function checkCarriesTraffic(name: string, entry: ProtocolEntry): void {
   if (isCapable && filter === undefined) return;
   const capable = Object.entries(protocols).flatMap(([kind, model]) => (model.carriesTraffic ? [kind] : []));
   const doesNothing = protocols[entry.kind].needsNoSensor === true;
-  const gossip = isResonance(entry.kind) ? "; send-all with route: flood has the same gossip" : "";
+  const gossip = isResonance(entry.kind)
+    ? "; to measure its gossip alone, write protocols: { gossip: { kind: send-all, route: flood } }"
+    : "";
   throw new SetupError(
     ["protocols", name, ...(isCapable ? [filter!] : [])],
     isCapable

@@ -22,8 +22,9 @@ function measure(row, changes = [], seeds = 4) {
   return {
     days: mean(({ lifeDays }) => lifeDays.firstDead),
     meetsLimits:
-      mean(({ overallNrmse }) => overallNrmse) <= 0.05 &&
+      mean(({ overallRmse }) => overallRmse) <= 3 &&
       mean(({ deliveryRatio }) => deliveryRatio) >= 0.95 &&
+      mean(({ settledMissedEvents }) => settledMissedEvents) <= 0.01 * mean(({ settledEvents }) => settledEvents) &&
       mean(({ latencyS }) => latencyS.p90) <= 3,
   };
 }

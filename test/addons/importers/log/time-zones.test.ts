@@ -31,9 +31,9 @@ describe("local times", () => {
     }
   });
 
-  it.each([10, 20, 30, 60])("every %i min stay evenly spaced when the clocks go back", (periodMin) => {
-    for (const from of ["2026-10-24T20:00:00Z", "2026-10-24T20:05:00Z", "2026-10-24T21:00:00Z"]) {
-      const timesMin = minutesInBerlin(berlin(from, 24, periodMin));
+  it.each([10, 20, 30, 60, 90, 120, 180])("every %i min stay evenly spaced when the clocks go back", (periodMin) => {
+    for (const clock of ["20:00", "20:05", "21:00", "22:00", "22:30"]) {
+      const timesMin = minutesInBerlin(berlin(`2026-10-24T${clock}:00Z`, 24, periodMin));
       expect(timesMin).toEqual(Array.from({ length: (24 * 60) / periodMin }, (_, i) => i * periodMin));
     }
   });

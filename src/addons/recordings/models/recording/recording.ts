@@ -142,16 +142,19 @@ function resolutionOf(timesUs: Float64Array, format: TimeSettings | undefined): 
 }
 
 /**
- * An hourly log has the same time twice in a row when the clocks go back. Such a repeat is the hour's second occurrence if the next
- * reading leaves room for that, and otherwise a duplicate.
+ * When the clocks go back, an hour occurs twice. If both occurrences of a time lie between its neighbours, it is the one that keeps the
+ * log's usual step to either of them.
  */
 function toInstants(timesUs: Float64Array, offsets: readonly ZoneOffset[]): void {
+  const stepUs = medianForwardStepUs(timesUs);
   let lastUs = Number.NEGATIVE_INFINITY;
   for (let k = 0; k < timesUs.length; k++) {
-    const earliestUs = localToUtcUs(timesUs[k], offsets, lastUs);
-    const laterUs = earliestUs === lastUs ? localToUtcUs(timesUs[k], offsets, lastUs + 1) : earliestUs;
-    const hasRoom = laterUs > earliestUs && k + 1 < timesUs.length && laterUs < localToUtcUs(timesUs[k + 1], offsets);
-    lastUs = hasRoom ? laterUs : earliestUs;
+    const firstUs = localToUtcUs(timesUs[k], offsets, lastUs);
+    const secondUs = localToUtcUs(timesUs[k], offsets, firstUs + 1);
+    const nextUs = k + 1 < timesUs.length ? localToUtcUs(timesUs[k + 1], offsets) : Number.POSITIVE_INFINITY;
+    const misfitUs = (us: number) => Math.min(Math.abs(us - lastUs - stepUs), Math.abs(nextUs - us - stepUs));
+    const isSecond = firstUs < secondUs && secondUs < nextUs && misfitUs(secondUs) < misfitUs(firstUs);
+    lastUs = isSecond ? secondUs : firstUs;
     timesUs[k] = lastUs;
   }
 }

@@ -25,10 +25,10 @@ const FIRST_TAIL_SHARE = 0.05;
 const MIN_READINGS = 6 * MIN_TAIL;
 /** A far reading lies this many widths of the central range outside it. Our choice: few public logs have any. */
 const FAR_WIDTHS = 5;
-/** A reading is also far beyond an empty stretch of this many widths, as it would double the log's range by itself. Our choice. */
-const EMPTY_WIDTHS = 1;
+/** A reading is also far beyond an empty stretch of this many widths, as it would lengthen Resonance's vector by that share. Our choice. */
+const EMPTY_WIDTHS = 0.25;
 /** The width counts as at least this many of the log's smallest steps, so that a sensor at rest may move a little. Our choice. */
-const MIN_WIDTH_STEPS = 4;
+const MIN_WIDTH_STEPS = 2;
 
 export const isFar = (value: number, { low, high }: FarLimits): boolean => value < low || value > high;
 
@@ -71,7 +71,9 @@ function limitsAround({ low, high, leastMargin }: CentralRange): FarLimits {
 
 /** The limits around the readings that no empty stretch separates from the central range. */
 function limitsOfJoined(sorted: Float64Array, { low, high, leastMargin }: CentralRange): FarLimits {
-  const stretch = Math.max(EMPTY_WIDTHS * (high - low), leastMargin);
+  // Few readings leave wide stretches by chance, so the shortest log needs a whole width.
+  const widths = Math.max(EMPTY_WIDTHS, Math.sqrt(MIN_READINGS / sorted.length));
+  const stretch = Math.max(widths * (high - low), leastMargin);
   const lowest = sorted.reduceRight((edge, value) => (value < edge && value >= edge - stretch ? value : edge), low);
   const highest = sorted.reduce((edge, value) => (value > edge && value <= edge + stretch ? value : edge), high);
   return { low: lowest - stretch, high: highest + stretch };

@@ -4,11 +4,11 @@ import { NONE } from "./log-hints.ts";
 
 export interface ColumnQuestion {
   /** The flag that answers it, without its dashes. */
-  readonly flag: "timestamp" | "date-order" | "value" | "node" | "metric" | "event" | "far-readings";
+  readonly flag: "timestamp" | "date-order" | "value" | "node" | "metric" | "event" | "decimal" | "far-readings";
   readonly text: string;
   readonly choices: readonly ColumnChoice[];
-  /** Present if it needs an answer only with this answer to `--value`. */
-  readonly forValue?: string;
+  /** Present if it needs an answer only with these answers to other flags. */
+  readonly onlyWith?: { readonly value?: string; readonly metric?: string };
 }
 
 export interface ColumnChoice {
@@ -24,23 +24,24 @@ export interface ColumnChoice {
 
 /** The questions that each kind of answer to `--value` leaves open. */
 const LATER_FLAGS = {
-  readings: ["node", "metric", "far-readings"],
+  readings: ["node", "metric", "decimal", "far-readings"],
   messages: ["node", "event"],
   lines: [],
-  nodes: ["far-readings"],
+  nodes: ["decimal", "far-readings"],
 } as const;
 
 /**
  * What is left of a question after the earlier answers: the choices that it still has, or none if it is needless.
  * @param earlier the choices that were made for the questions before it
+ * @param answers their values, by flag
  */
 export function remainingChoices(
-  { flag, choices, forValue }: ColumnQuestion,
+  { flag, choices, onlyWith = {} }: ColumnQuestion,
   earlier: readonly ColumnChoice[],
+  answers: { readonly [flag: string]: string | undefined },
 ): readonly ColumnChoice[] {
-  const value = earlier.find(({ holds }) => holds !== undefined);
-  if (forValue !== undefined && forValue !== value?.name) return [];
-  const holds = value?.holds;
+  if (Object.entries(onlyWith).some(([other, answer]) => answers[other] !== answer)) return [];
+  const holds = earlier.find(({ holds }) => holds !== undefined)?.holds;
   if (holds !== undefined && !LATER_FLAGS[holds].some((later) => later === flag)) return [];
   const isTaken = (name: string): boolean => earlier.some((choice) => choice.name === name);
   const left = choices.filter(({ name }) => name === NONE || !isTaken(name));

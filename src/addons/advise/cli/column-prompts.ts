@@ -19,6 +19,7 @@ const PLACEHOLDERS: { readonly [flag in ColumnQuestion["flag"]]: string } = {
   node: "COLUMN",
   metric: "VALUE",
   event: "COLUMN=VALUE",
+  decimal: "SEPARATOR",
   "far-readings": "KIND",
 };
 
@@ -47,7 +48,7 @@ export const readAsking = Effect.fnUntraced(function* <Flags extends object, Res
     }
     const { questions, sentences } = result;
     if (!(yield* TerminalCapabilities).canPrompt) {
-      const needed = questions.filter(({ forValue }) => forValue === undefined);
+      const needed = questions.filter(({ onlyWith }) => onlyWith === undefined);
       const open = Object.fromEntries(needed.map((question) => [keyOf(question), PLACEHOLDERS[question.flag]]));
       return yield* wrongInput(...sentences, `Repeat with your answers: ${commandOf({ ...flags, ...open })}`);
     }

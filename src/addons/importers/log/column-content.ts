@@ -83,19 +83,24 @@ export function takesTurns({ cells }: Column): boolean {
 const MIN_MEASURED_VALUES = 8;
 
 /**
- * Whether a column's whole numbers are measured, and so name nothing: they have a unit, or they wander in small steps.
- * @param groups columns of names, within whose rows it may do so
+ * Whether a column's whole numbers are measured, and so name nothing: they have a unit, wander in small steps, or accumulate.
+ * @param groups columns of names, within whose rows they may do so
+ * @param timesUs row times; NaN if missing
  */
-export function isMeasured(column: Column, groups: readonly Column[]): boolean {
+export function isMeasured(column: Column, groups: readonly Column[], timesUs: readonly number[]): boolean {
   const { kind, name, unit, cells } = column;
   if (kind !== "number" || isNodeHeading(name)) return false;
   if (unitInName(unit === undefined ? name : `${name} (${unit})`) !== undefined) return true;
-  const ofFirst = groups.map((group) => cells.filter((_, row) => group.cells[row] === group.cells[0]));
-  return [cells, ...ofFirst].some(wanders);
+  const rows = [...cells.keys()].filter((row) => !Number.isNaN(timesUs[row])).sort((a, b) => timesUs[a] - timesUs[b]);
+  const ofFirst = groups.map((group) => rows.filter((row) => group.cells[row] === group.cells[0]));
+  return [rows, ...ofFirst].some((some) => isSeries(some.map((row) => cells[row])));
 }
 
-/** Whether most changes go to one of the nearest values, both up and down. Nodes in turn go one way, and nodes at random to any value. */
-function wanders(cells: readonly string[]): boolean {
+/**
+ * Whether numbers in time order form one series: most changes go to one of the nearest values, and either both up and down, or on to new
+ * values. Nodes in turn go one way through the same values again, and nodes at random to any value.
+ */
+function isSeries(cells: readonly string[]): boolean {
   const values = cells.map((cell) => Number.parseFloat(cell)).filter((value) => !Number.isNaN(value));
   const ranks = new Map([...new Set(values)].sort((a, b) => a - b).map((value, rank) => [value, rank]));
   if (ranks.size < MIN_MEASURED_VALUES) return false;
@@ -103,7 +108,9 @@ function wanders(cells: readonly string[]): boolean {
   const changes = steps.filter((step) => step !== 0);
   const small = changes.filter((step) => Math.abs(step) <= ranks.size / MIN_MEASURED_VALUES);
   const upCount = small.filter((step) => step > 0).length;
-  return small.length * 3 >= changes.length * 2 && Math.min(upCount, small.length - upCount) * 4 >= small.length;
+  const wanders = Math.min(upCount, small.length - upCount) * 4 >= small.length;
+  const accumulates = ranks.size * 3 >= changes.length * 2;
+  return small.length * 3 >= changes.length * 2 && (wanders || accumulates);
 }
 
 /** Headings of names. Those of places can only name nodes, whereas a sensor or topic may stand for a quantity. */

@@ -5,7 +5,6 @@ import { LIST_COLUMN } from "../../../../models/data/table/json-records.ts";
 import { quoted, quotedList, shortList, splitNames } from "../../../../models/data/table/name-text.ts";
 import { isNodeHeading } from "../../../../models/data/table/node-column.ts";
 import { isGap, unitInName } from "../../../../models/data/table/number.ts";
-import { forEachRecord, isLoggerRecord } from "../../../../models/data/table/records.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { lazily } from "../../../../models/sensor/alarm-windows.ts";
 import { type Column, columnKind } from "../../../input/log/column.ts";
@@ -13,7 +12,7 @@ import type { ColumnChoice, ColumnQuestion } from "../../../input/log/column-que
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import { type LogHints, NONE } from "../../../input/log/log-hints.ts";
 import { parseRowTimes } from "../../../input/log/time-column.ts";
-import { isLineFormat, isNoEvent, SEPARATORS } from "../../recordings/models/api.ts";
+import { isLineFormat, isNoEvent } from "../../recordings/models/api.ts";
 import {
   findBinaryStates,
   hasFractions,
@@ -28,15 +27,23 @@ import {
   takesTurns,
   variesWithin,
 } from "./column-content.ts";
-import type { LogTable } from "./log-table.ts";
+import { forEachRow, type LogTable } from "./log-table.ts";
 import { MAX_STATES, ValueCounts } from "./value-counts.ts";
+
+/** One of the quantities that a column names. */
+export interface Metric {
+  readonly column: Column;
+  readonly name: string;
+}
 
 /** The columns have only the sampled rows of the metric, if one is chosen. */
 export interface ColumnRoles {
   /** One column of readings or texts, or one of readings for each node. */
   readonly values: readonly Column[];
+  /** The same, or while that is open, the columns to choose from. */
+  readonly candidates: readonly Column[];
   readonly node: Column | undefined;
-  readonly metric: { readonly column: Column; readonly name: string } | undefined;
+  readonly metric: Metric | undefined;
   /** Without `values`, all but the cells that mean "no event" are alarms. */
   readonly event: { readonly column: Column; readonly values: readonly string[] | undefined } | undefined;
   /** The columns without a role. */
@@ -61,7 +68,7 @@ export function assignRoles(
   const { table, time, mayBeLines } = logTable;
   const metric =
     typeof hints.metric === "string" ? findMetric(table.columns, hints.metric, fileName) : findTimedList(logTable);
-  const columns = metric === undefined ? table.columns : filterRows(table.columns, metric.column, metric.name);
+  const columns = filterRows(table.columns, metric);
   const timesUs = parseRowTimes(columns, time);
   const taken = [...time.columns, metric?.column].map((column) => column?.index);
   const free = columns.filter(({ index }) => !taken.includes(index));
@@ -91,7 +98,7 @@ export function assignRoles(
     ...(isValueOpen ? [askValue(candidates, open, mayBeLines, countsOf)] : []),
     ...askOthers({ others, candidates, node, timesUs, countsOf }, unanswered),
   ];
-  return { values, node, metric, event, unread, timesUs, questions };
+  return { values, candidates, node, metric, event, unread, timesUs, questions };
 }
 
 /** The roles of log lines follow from their format. So do those of a table in which each column is headed by the name of its role. */
@@ -121,13 +128,10 @@ function withOwnHeadings(hints: LogHints, free: readonly Column[], areLines: boo
 type CountsOf = (column: Column) => ValueCounts;
 
 /** Counts each column's values in the rows that have a time. */
-function countValues(text: LogText, { table, time }: LogTable, metric: ColumnRoles["metric"], fileName: string) {
-  const counts = table.columns.map(() => new ValueCounts());
-  forEachRecord(text.pieces(), SEPARATORS[table.separator], fileName, (cells, line) => {
-    const hasTime = time.columns.some(({ index }) => /\d/.test(cells[index] ?? ""));
-    const isRow = line >= table.data && line !== table.names && hasTime && !isLoggerRecord(cells);
-    if (!isRow || (metric !== undefined && cells[metric.column.index]?.trim() !== metric.name)) return;
-    for (let at = 0; at < counts.length; at++) counts[at].add((cells[at] ?? "").trim());
+function countValues(text: LogText, logTable: LogTable, metric: Metric | undefined, fileName: string) {
+  const counts = logTable.table.columns.map(() => new ValueCounts());
+  forEachRow(text, logTable, fileName, (cells) => {
+    if (isOfMetric(cells, metric)) for (let at = 0; at < counts.length; at++) counts[at].add((cells[at] ?? "").trim());
   });
   return counts;
 }
@@ -206,7 +210,7 @@ function askOthers({ others, candidates, node, timesUs, countsOf }: OpenColumns,
       ...recurring.filter(({ kind, name }) => kind === "text" || isNodeHeading(name)),
       ...(node ? [node] : []),
     ];
-    return recurring.filter((column) => !isMeasured(column, groups));
+    return recurring.filter((column) => !isMeasured(column, groups, timesUs));
   });
   const ask = (flag: ColumnQuestion["flag"], text: string, none: string, choices: readonly ColumnChoice[]) =>
     choices.length === 0 ? [] : [{ flag, text, choices: [...choices, { name: NONE, about: none }] }];
@@ -225,7 +229,7 @@ function askOthers({ others, candidates, node, timesUs, countsOf }: OpenColumns,
     }));
   const events = (hints.event === undefined && readings.length < candidates.length ? others : [])
     .filter((column) => !hasFractions(column) && !namesPlaces(column))
-    .filter((column) => countsOf(column).values.length <= MAX_STATES || !isMeasured(column, []))
+    .filter((column) => countsOf(column).values.length <= MAX_STATES || !isMeasured(column, [], timesUs))
     .flatMap((column) => toEventChoice(column, countsOf(column)));
   return [
     ...ask("node", "Which column names the nodes?", "all rows are of one node", nodes),
@@ -245,7 +249,7 @@ function toEventChoice({ name }: Column, counts: ValueCounts): readonly ColumnCh
 }
 
 /** Finds the column of texts that has a quantity's name. */
-function findMetric(columns: readonly Column[], name: string, fileName: string): ColumnRoles["metric"] {
+function findMetric(columns: readonly Column[], name: string, fileName: string): Metric | undefined {
   const texts = columns.filter(({ kind }) => kind === "text");
   const column = texts.find(({ cells }) => cells.includes(name));
   if (column !== undefined) return { column, name };
@@ -258,16 +262,21 @@ function findMetric(columns: readonly Column[], name: string, fileName: string):
 }
 
 /** Of several lists in one JSON object, the only one that has times. */
-function findTimedList({ table, time }: LogTable): ColumnRoles["metric"] {
+function findTimedList({ table, time }: LogTable): Metric | undefined {
   const column = table.columns.find(({ name }) => table.separator === "json" && name === LIST_COLUMN);
   const [name, ...others] = new Set(column?.cells.filter((_, row) => time.columns[0].cells[row] !== ""));
   return column && others.length === 0 && column.cells.some((cell) => cell !== name) ? { column, name } : undefined;
 }
 
-/** Keeps the rows in which column `by` equals `text`. */
-function filterRows(columns: readonly Column[], by: Column, text: string): readonly Column[] {
+/** Whether a row is of the chosen quantity. Without one, all are. */
+export const isOfMetric = (cells: readonly string[], metric: Metric | undefined): boolean =>
+  metric === undefined || cells[metric.column.index]?.trim() === metric.name;
+
+/** Keeps the sampled rows of the chosen quantity. */
+export function filterRows(columns: readonly Column[], metric: Metric | undefined): readonly Column[] {
+  if (metric === undefined) return columns;
   return columns.map((column) => {
-    const cells = column.cells.filter((_, row) => by.cells[row] === text);
+    const cells = column.cells.filter((_, row) => metric.column.cells[row] === metric.name);
     return { ...column, cells, kind: columnKind(cells) };
   });
 }

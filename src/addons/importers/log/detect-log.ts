@@ -3,21 +3,23 @@
  * What its columns mean is asked for. The result is explicit, so the simulation's reader never guesses.
  */
 
-import { type LogText, sampleLog } from "../../../../models/data/table/sample.ts";
+import type { LogText } from "../../../../models/data/table/sample.ts";
 import type { ColumnQuestion } from "../../../input/log/column-question.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
 import { DATE_ORDERS, type LogHints, resolveDeclined } from "../../../input/log/log-hints.ts";
 import { isNewestFirst } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
-import { isLineFormat, PREFIX_LENGTH, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
+import { isLineFormat, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
 import { holdsReadings } from "./column-content.ts";
 import { assignRoles, type ColumnRoles } from "./column-roles.ts";
-import { foreseeFarQuestions, settleFarReadings } from "./far-question.ts";
+import { settleFarReadings } from "./far-question.ts";
 import { findTimedTable } from "./find-table.ts";
+import { foreseeFarQuestions } from "./foresee-far.ts";
 import { findLogTable, type LogTable, layoutFormat } from "./log-table.ts";
 import { OpenQuestionsError } from "./open-questions.ts";
 import { type DetectedTextLog, readMessages } from "./read-messages.ts";
 import { type DetectedLog, readReadings } from "./read-readings.ts";
+import { askSplitDecimals } from "./split-decimals.ts";
 
 /**
  * Reads a log as readings or as messages, whichever its column of values holds.
@@ -25,7 +27,7 @@ import { type DetectedLog, readReadings } from "./read-readings.ts";
  * @throws SettingError if it is unreadable
  */
 export function detectAnyLog(text: LogText, fileName: string, hints: LogHints): DetectedLog | DetectedTextLog {
-  const log = openAnyLog(text, fileName, hints);
+  const log = openLog(text, fileName, hints, findLogTable, hints.farReadings === undefined);
   const [value] = log.roles.values;
   if (value.kind !== "text" || (!isLineFormat(log.format.separator) && holdsReadings(value)))
     return settleFarReadings(readReadings(log), text, hints.farReadings);
@@ -48,36 +50,32 @@ export function detectTextLog(text: LogText, fileName: string, hints: LogHints =
   return readMessages(openLog(text, fileName, hints, findLogTable));
 }
 
-/** Adds the questions about far readings to those about the columns. */
-function openAnyLog(text: LogText, fileName: string, hints: LogHints) {
-  const open = (answers: LogHints) => openLog(text, fileName, { ...hints, ...answers }, findLogTable);
-  try {
-    return open({});
-  } catch (error) {
-    if (!(error instanceof OpenQuestionsError) || hints.farReadings !== undefined) throw error;
-    const far = foreseeFarQuestions(error.questions, text, (answers) => readReadings(open(answers)));
-    throw new OpenQuestionsError([...error.questions, ...far], fileName);
-  }
-}
-
-function openLog(text: LogText, fileName: string, requested: LogHints, findTable: typeof findLogTable) {
+/** @param asksFar whether the questions about far readings join those about the columns */
+function openLog(
+  text: LogText,
+  fileName: string,
+  requested: LogHints,
+  findTable: typeof findLogTable,
+  asksFar = false,
+) {
   rejectUnsupportedFormat(text.slice(0, 256), fileName);
-  const nulCount = countStrayNuls(text);
-  if (nulCount === 0) readTextPrefix(text.pieces(), fileName);
+  readTextPrefix(text.pieces(), fileName);
   const { logTable, timeQuestions } = findTableOrAsk((hints) => findTable(text, fileName, hints), requested);
-  // In a table, a NUL may stand for a lost digit.
-  if (nulCount > 0 && logTable.table.separator !== "lines") rejectStrayNuls(text, fileName);
   const hints = resolveDeclined(requested, logTable.table.columns);
   const { questions, ...roles } = assignRoles(text, logTable, hints, fileName);
-  const open = [...timeQuestions, ...questions];
-  if (open.length > 0) throw new OpenQuestionsError(open, fileName);
+  const mayBeReadings = roles.candidates.some(holdsReadings) && !isLineFormat(logTable.table.separator);
+  const open = [...timeQuestions, ...questions, ...(mayBeReadings ? askSplitDecimals(logTable, hints, fileName) : [])];
+  if (open.length > 0) {
+    const far = mayBeReadings && asksFar ? foreseeFarQuestions({ text, fileName, logTable, roles }, open) : [];
+    throw new OpenQuestionsError([...open, ...far], fileName);
+  }
   const format: TableFormat = {
     ...layoutFormat(logTable),
     data: firstDataLine(logTable, roles),
     order: isNewestFirst(roles.timesUs, roles.node, logTable.time.form) ? "newest-first" : "oldest-first",
     ...{ metricColumn: roles.metric?.column.name, metric: roles.metric?.name },
   };
-  return { text, fileName, hints, time: logTable.time, roles, format, nulCount };
+  return { text, fileName, hints, time: logTable.time, roles, format };
 }
 
 /** Early rows that lack some columns count if they have those that are read. */
@@ -102,31 +100,4 @@ function findTableOrAsk(
     const text = `${error.sentences[0]} Which is it?`;
     return { logTable: findTable({ ...hints, ...answer }), timeQuestions: [{ flag, text, choices }] };
   }
-}
-
-/** Refuses a table as the sensor's reader would, but names the line, since the rest of the file is text. */
-function rejectStrayNuls(text: LogText, fileName: string): void {
-  const prefix = text.slice(0, PREFIX_LENGTH);
-  const at = prefix.indexOf("\0");
-  if (at < 0) return;
-  throw new LogError({
-    path: "file",
-    cause: `Line ${prefix.slice(0, at).split("\n").length} of ${fileName} has NUL bytes, as a logger leaves them when its power fails`,
-    cure: "Delete each line that has them",
-  });
-}
-
-/** Text has at most this share of control characters; random bytes have ten times as many. Our choice. */
-const MAX_CONTROL_SHARE = 0.01;
-
-/** Counts the NULs that a device's reset leaves in a serial capture; 0 for a binary file. */
-function countStrayNuls(text: LogText): number {
-  let count = 0;
-  for (const piece of text.pieces())
-    for (let at = piece.indexOf("\0"); at >= 0; at = piece.indexOf("\0", at + 1)) count++;
-  if (count === 0) return 0;
-  const { head } = sampleLog(text);
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is counted
-  const controlCount = head.length - head.replace(/[\0-\x08\x0e-\x1a\x1c-\x1f]+/g, "").length;
-  return controlCount <= MAX_CONTROL_SHARE * head.length ? count : 0;
 }

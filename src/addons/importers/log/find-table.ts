@@ -9,6 +9,8 @@ import type { LogHints } from "../../../input/log/log-hints.ts";
 import {
   findTimeColumn,
   findUnitlessTime,
+  isMonotonic,
+  isNamelessIndex,
   type TimeColumn,
   UnitlessTimeError,
 } from "../../../input/log/time-column.ts";
@@ -51,7 +53,6 @@ export function findTimedTable(text: LogText, fileName: string, hints: LogHints,
   if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
   if (table === undefined || time === undefined) throw unrecognisedError(table, sample.head, fileName, isJson);
   if (table.isOverfull) throw tooManyCellsError(table, fileName);
-  if (table.maySplitDecimals && hints.decimal !== "point") throw splitDecimalsError(table, fileName);
   return { table: withHeadings(table, sample.head), time };
 }
 
@@ -101,7 +102,7 @@ const AS_TABLE_OR_LINES = `${ACCEPTED_FORMS}; in a log of messages, begin each l
 
 /** Says what was recognised in a file without times. */
 function unrecognisedError(table: Table | undefined, head: string, fileName: string, isJson: boolean): LogError {
-  const unitless = table && findUnitlessTime(table);
+  const unitless = table && (findUnitlessTime(table) ?? findLeadingTime(table));
   if (unitless !== undefined) return new UnitlessTimeError(unitless, fileName);
   const neither = `${fileName} is neither a log nor a known mesh file`;
   const kind = describeText(head);
@@ -128,20 +129,19 @@ function unrecognisedError(table: Table | undefined, head: string, fileName: str
   });
 }
 
+/** Without headings, numbers that run one way in the first column are the times, unless they number the rows. */
+function findLeadingTime({ names, columns: [first] }: Table): Column | undefined {
+  return names === 0 && first.kind === "number" && isMonotonic(first.cells) && !isNamelessIndex(first)
+    ? first
+    : undefined;
+}
+
 /** The error for a table whose rows have more cells than its header. */
 export function tooManyCellsError({ first }: Table, fileName: string): LogError {
   return new LogError({
     path: "file",
     cause: `Rows of ${fileName} have more cells (${first.length}) than column names (${quotedCells(first)}), so commas seem to be decimal separators too`,
     cure: "Save it with semicolons between the columns, or with decimal points",
-  });
-}
-
-function splitDecimalsError({ first }: Table, fileName: string): LogError {
-  return new LogError({
-    path: "format.decimal",
-    cause: `Rows of ${fileName} have more cells than column names, as in ${quotedCells([first.join(",")])}, so commas seem to be decimal separators too`,
-    cure: "Save it with semicolons between the columns, or with decimal points. If no number has a decimal comma, add --decimal point",
   });
 }
 

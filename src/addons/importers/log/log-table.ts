@@ -3,9 +3,10 @@
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { isCoojaOutput } from "../../../../models/data/table/cooja-lines.ts";
 import { ASSUMED_YEAR } from "../../../../models/data/table/log-time.ts";
+import { forEachRecord, isLoggerRecord } from "../../../../models/data/table/records.ts";
 import { type LogText, sampleLog } from "../../../../models/data/table/sample.ts";
 import type { LogHints } from "../../../input/log/log-hints.ts";
-import type { TableFormat } from "../../recordings/models/api.ts";
+import { SEPARATORS, type TableFormat } from "../../recordings/models/api.ts";
 import { holdsReadings, isTimeOrRowNumber } from "./column-content.ts";
 import { detectLines } from "./detect-lines.ts";
 import { findTimedTable, TEXT_SEPARATORS, type TimedTable } from "./find-table.ts";
@@ -78,4 +79,17 @@ export function layoutFormat({ table: { separator, names, data }, time }: TimedT
     ...{ decimal: "point", grouped: false, unit: undefined, order: "oldest-first", zone: undefined, gaps: undefined },
     ...{ states: undefined, metricColumn: undefined, metric: undefined, quality: undefined },
   };
+}
+
+/** Calls `onRow` with each row of the whole file that has a time. */
+export function forEachRow(
+  text: LogText,
+  { table, time }: TimedTable,
+  fileName: string,
+  onRow: (cells: readonly string[], line: number) => void,
+): void {
+  forEachRecord(text.pieces(), SEPARATORS[table.separator], fileName, (cells, line) => {
+    const hasTime = time.columns.some(({ index }) => /\d/.test(cells[index] ?? ""));
+    if (line >= table.data && line !== table.names && hasTime && !isLoggerRecord(cells)) onRow(cells, line);
+  });
 }

@@ -44,7 +44,7 @@ const [, HOST, SEVERITY] = LOG_COLUMNS;
 
 /** @throws SettingError if the log is unreadable, or no row has the values of the alarms */
 export function readMessages(log: OpenedLog): DetectedTextLog {
-  const { fileName, hints, time, roles, nulCount } = log;
+  const { fileName, hints, time, roles } = log;
   const { node, event } = roles;
   const areLines = isLineFormat(log.format.separator);
   const names = roles.unread.map(({ name }) => name);
@@ -75,7 +75,7 @@ export function readMessages(log: OpenedLog): DetectedTextLog {
   if (event?.values !== undefined && eventRowCount === 0)
     throw noEventsError(event.column, event.values, events, fileName);
   const messages = collector.texts();
-  const notes = [node === undefined ? hostNote(hosts) : [], levelNote(levels), nulNote(nulCount), endTimeNote(unread)];
+  const notes = [node === undefined ? hostNote(hosts) : [], levelNote(levels), nulNote(log), endTimeNote(unread)];
   return {
     ...parsed,
     fileName,
@@ -120,7 +120,11 @@ function levelNote(levels: ValueCounts): readonly string[] {
   ];
 }
 
-function nulNote(count: number): readonly string[] {
+/** Log lines lose the NULs that a device's reset leaves in a serial capture. In a table, their rows count as unreadable. */
+function nulNote({ text, format }: OpenedLog): readonly string[] {
+  if (format.separator !== "lines") return [];
+  let count = 0;
+  for (const piece of text.pieces()) count += piece.length - piece.replaceAll("\0", "").length;
   return count === 0 ? [] : [`${count === 1 ? "1 NUL byte is" : `${count} NUL bytes are`} dropped as line noise`];
 }
 

@@ -60,7 +60,7 @@ export function readReadings(log: OpenedLog): DetectedLog {
 }
 
 /** Finds a quality column that marks some readings as bad. */
-function qualityColumn(unread: readonly Column[]): Column | undefined {
+export function qualityColumn(unread: readonly Column[]): Column | undefined {
   return unread.find(({ name, cells }) => {
     if (!/qualit|valid|^good$|status|güte/i.test(name)) return false;
     const flags = cells.filter((cell) => cell !== "").map(isGoodQuality);

@@ -92,9 +92,11 @@ const toSettings = ({ format, columns }: DetectedLog | DetectedTextLog): Detecte
 });
 
 /** Whether the default format would read the log only by a guess: of the unit of its times, or of what its commas mean. */
-function forbidsDefault(error: SettingError): error is LogError {
-  if (error instanceof OpenQuestionsError) return error.questions.some(({ flag }) => flag === "timestamp");
-  return error instanceof LogError && error.path === "format.decimal";
+function forbidsDefault(error: SettingError): error is OpenQuestionsError {
+  return (
+    error instanceof OpenQuestionsError &&
+    error.questions.some(({ flag }) => flag === "timestamp" || flag === "decimal")
+  );
 }
 
 /** Gives no format if it is unknown but every cell can be parsed on its own. */

@@ -26,8 +26,10 @@ export interface Table {
   readonly first: readonly string[];
   /** Whether most rows have more cells than there are names. */
   readonly isOverfull: boolean;
-  /** Whether its surplus cells are empty or end in a text, and yet look pushed out by decimal commas. */
-  readonly maySplitDecimals: boolean;
+  /** The sampled rows as they are written. */
+  readonly rows: readonly (readonly string[])[];
+  /** The number of cells in the row of names; 0 if there is none. */
+  readonly nameCount: number;
 }
 
 interface Row {
@@ -82,44 +84,15 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
     };
   });
   const last = columns.at(-1)!;
-  const isNameless = last.name === `column ${columns.length}` && columns.length > (header.names?.cells.length ?? 0);
+  const nameCount = header.names?.cells.length ?? 0;
+  const isNameless = last.name === `column ${columns.length}` && columns.length > nameCount;
   return {
     ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start].cells },
     narrowStart: first === top ? undefined : { line: top.line, width: top.cells.length },
     isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
-    maySplitDecimals:
-      separator === "comma" &&
-      header.names !== undefined &&
-      (maySplitDecimals(rows, header.names.cells.length) || mayPushOutText(rows, columns, header.names.cells.length)),
+    rows: rows.map(({ cells }) => cells),
+    nameCount,
   };
-}
-
-const hasSplitNumber = ({ cells }: Row): boolean =>
-  cells.some((cell, at) => /^[+\u2212-]?\d{1,7}$/.test(cell) && /^\d+$/.test(cells[at + 1] ?? ""));
-
-const hasDecimalPoint = ({ cells }: Row): boolean => cells.some((cell) => /^[+-]?\d{0,7}\.\d+$/.test(cell));
-
-/** Decimal commas push a last column of texts beyond its heading, which then stands over digits. Commas within those texts do not. */
-function mayPushOutText(rows: readonly Row[], columns: readonly Column[], nameCount: number): boolean {
-  if (columns.length <= nameCount || columns.at(-1)!.kind !== "text") return false;
-  return columns[nameCount - 1]?.kind === "number" && rows.some(hasSplitNumber) && !rows.some(hasDecimalPoint);
-}
-
-/**
- * Each decimal comma adds a cell to its row. A separator at the end of each row does too, so a single surplus cell counts only in a table
- * without decimal points, where some rows lack it or it follows a further empty cell.
- */
-function maySplitDecimals(rows: readonly Row[], nameCount: number): boolean {
-  const longer = rows.filter(
-    ({ cells }) => cells.length > nameCount && cells.slice(nameCount).every((cell) => cell === ""),
-  );
-  const isUsual = (some: readonly Row[]): boolean => some.length * 2 > longer.length;
-  if (!isUsual(longer.filter(hasSplitNumber))) return false;
-  if (isUsual(longer.filter(({ cells }) => cells.length > nameCount + 1))) return true;
-  if (rows.some(hasDecimalPoint)) return false;
-  // The last row may be cut short.
-  const isUneven = rows.slice(0, -1).some(({ cells }) => cells.length === nameCount);
-  return isUneven || longer.every(({ cells }) => cells[nameCount - 1] === "");
 }
 
 /** Where a column's numbers all have one label, as in Temp=17.1, that label is its heading. */

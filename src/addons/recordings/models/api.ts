@@ -31,6 +31,7 @@ export {
   distinctNames,
   markReceiverFields,
 } from "./table/columns.ts";
-export { defaultFormat, PREFIX_LENGTH, readTextPrefix } from "./table/default-format.ts";
+export { defaultFormat, readTextPrefix } from "./table/default-format.ts";
 export { isLineFormat, SEPARATORS, type SeparatorName, type TableFormat } from "./table/format.ts";
+export { GrowingArray } from "./table/growing-array.ts";
 export { LineTally } from "./table/line-tally.ts";

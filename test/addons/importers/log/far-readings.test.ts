@@ -56,12 +56,20 @@ describe("the rule for far readings", () => {
 
   const room = Array.from({ length: 600 }, (_, i) => Math.round(230 + 30 * Math.sin(i / 20)) / 10);
 
-  it.each([0, 33, 85])("finds a lone %d among temperatures of 20 to 26", (glitch) => {
+  it.each([0, 17, 29, 33, 85])("finds a lone %d among temperatures of 20 to 26", (glitch) => {
     expect(farOf(room.with(300, glitch))).toEqual([glitch]);
   });
 
   it("finds none in a peak that rises gradually to the same height", () => {
-    expect(farOf(room.toSpliced(300, 3, 29, 33, 30))).toEqual([]);
+    expect(farOf(room.toSpliced(300, 7, 27, 28, 29, 30, 31, 32, 33))).toEqual([]);
+  });
+
+  it("finds none in the peak of a short log, whose readings lie apart by chance", () => {
+    expect(farOf([980, 1004, 1230, 1411, 996, 870, 1102, 999, 1001, 940, 905, 1300])).toEqual([]);
+  });
+
+  it("finds a 0 among whole degrees", () => {
+    expect(farOf(room.map((value) => Math.round(value - 5)).with(300, 0))).toEqual([0]);
   });
 
   it("finds a glitch in a constant log", () => {
@@ -94,11 +102,36 @@ describe("a log with far readings", () => {
       "timestamp,a,b",
     );
     const [value, ...far] = questionsOf(log);
-    expect(far.map(({ forValue }) => forValue)).toEqual(["b", "all"]);
+    expect(far.map(({ onlyWith }) => onlyWith.value)).toEqual(["b", "all"]);
     expect(far[0].text).toContain(questionsOf(log, { value: "b" })[0].text);
-    const openAfter = (choice) => far.filter((question) => remainingChoices(question, [choice]).length > 0);
+    const openAfter = (choice) =>
+      far.filter((question) => remainingChoices(question, [choice], { value: choice.name }).length > 0);
     expect(value.choices.map(openAfter)).toEqual([[], [far[0]], [far[1]]]);
     expect(questionsOf(log, { farReadings: "faults" })).toEqual([value]);
+  });
+
+  it("needs no second round, whichever column and quantity are chosen", async () => {
+    const KINDS = ["temp", "hum", "co2"];
+    const logs = fc.record({
+      kindCount: fc.constantFrom(1, 3),
+      unit: fc.constantFrom("", " %"),
+      glitches: fc.array(fc.tuple(fc.nat(179), fc.nat(1), fc.constantFrom(-999, 0, 3316.5)), { maxLength: 4 }),
+    });
+    const property = fc.property(logs, ({ kindCount, unit, glitches }) => {
+      const rows = wave(180, 48).map((value, i) => [value + 100 * (i % kindCount), value + 20]);
+      for (const [row, column, glitch] of glitches) rows[row][column] = glitch;
+      const cells = rows.map(([a, b], i) => `${KINDS[i % kindCount]},${a},${b}${unit}`);
+      const log = logOf(cells, "time,kind,a,b");
+      const first = questionsOf(log);
+      for (const value of ["a", "b"])
+        for (const metric of kindCount > 1 ? [...KINDS, "none"] : [undefined]) {
+          const later = questionsOf(log, { value, metric, node: "none" });
+          const foreseen = first.filter(({ onlyWith }) => onlyWith?.value === value && onlyWith.metric === metric);
+          if (later.length > 0) reach(metric === undefined ? "a column" : "a quantity");
+          expect(foreseen.map(({ text }) => text.replace(/^.*?: /, ""))).toEqual(later.map(({ text }) => text));
+        }
+    });
+    await assertProperty(["a column", "a quantity"], property, { numRuns: 25 });
   });
 
   it("keeps events", () => {

@@ -8,8 +8,6 @@ const TEXTS = ["Mill has stopped now", "Filter is blocked once again", "Door is 
 const LONG = "The belt of the second mill runs far too slowly, ".repeat(5);
 const linesOf = (lineAt: (row: number) => string) => Array.from({ length: 40 }, (_, row) => lineAt(row)).join("\n");
 const timeOf = (row: number) => `2026-03-02 08:${10 + row}:00`;
-const tableOf = (head: string, cellsAt: (row: number) => string) =>
-  `time,${head}\n${linesOf((row) => `${timeOf(row)},${cellsAt(row)}`)}`;
 const detect = (text: string, hints = {}) => messagesOf(text, hints);
 
 /** The levels that the log asks about, each with its number of rows. */
@@ -64,9 +62,8 @@ describe("a serial capture", () => {
     expect(log.texts).toContain("app: Насос стоит");
   });
 
-  it("is refused if it is binary, or a table", () => {
+  it("is refused if it is binary", () => {
     expect(() => detect(`${"\0\x01\x02".repeat(20)}\n${capture}`)).toThrow("NUL");
-    expect(() => detect(tableOf("text", (row) => TEXTS[row % 4]!).replace("Mill", "\0"))).toThrow("NUL");
   });
 
   it("is read after a build's output, even if that has a time", () => {

@@ -19,16 +19,36 @@ describe("commas between both columns and decimals", () => {
     ["in two columns", split.map((cell) => `${cell},1003,5,,`)],
     ["in some rows", split.map((cell) => `${cell},1003,,`)],
     ["in every row", whole.map((cell) => `${cell},25,1003,,`)],
-  ])("are refused %s, although the last columns are empty", (_, rows) => {
-    const read = () => understood(logOf(rows, "time,temp,pressure,lat,lon"), hints);
+    ["before a column of texts", whole.map((cell) => `${cell},25,1003,4,door shut`)],
+  ])("are asked about %s, and then refused", (_, rows) => {
+    const log = logOf(rows, "time,temp,pressure,lat,lon");
+    expect(choicesOf(log, hints)).toEqual({ decimal: ["comma", "point"] });
+    const read = () => understood(log, { ...hints, decimal: "comma" });
     expect(read).toThrow(expect.objectContaining({ path: "format.decimal" }));
   });
 
-  it("are refused although the last column holds texts", () => {
-    const rows = whole.map((cell) => `${cell},25,door shut`);
-    const read = (heading) => understood(logOf(rows, heading), hints);
-    expect(() => read("time,temp,remark")).toThrow(expect.objectContaining({ path: "format.decimal" }));
-    expect(read("time,temp,humidity,remark").rows).toBe(60);
+  it("never cut a number off without a question, with or without headings", async () => {
+    const tables = fc.record({
+      decimals: fc.array(fc.nat(3), { minLength: 1, maxLength: 3 }).filter((counts) => counts.some(Boolean)),
+      dropsZeros: fc.boolean(),
+      hasHeadings: fc.boolean(),
+      end: fc.constantFrom("", ",", ",,", ",ok"),
+    });
+    const property = fc.property(tables, ({ decimals, dropsZeros, hasHeadings, end }) => {
+      reach(hasHeadings ? "with headings" : "without headings");
+      const cellsOf = (value) => decimals.map((count) => (dropsZeros ? +value.toFixed(count) : value.toFixed(count)));
+      const names = [...decimals, ...end.split(",").slice(1)].map((_, at) => `column ${at + 2}`);
+      const rows = wave(60, 25).map((value, i) => `${minute(i)},${cellsOf(value)}${end}`);
+      const clean = [...(hasHeadings ? [`time,${names}`] : []), ...rows].join("\n");
+      const asks = (log) => choicesOf(log, { value: "column 2", node: "none" }).decimal !== undefined;
+      expect(asks(clean)).toBe(false);
+      try {
+        expect(asks(clean.replaceAll(".", ","))).toBe(true);
+      } catch (error) {
+        expect(error.message).toContain("decimal separators too");
+      }
+    });
+    await assertProperty(["with headings", "without headings"], property, { numRuns: 60 });
   });
 
   it.each([
@@ -40,8 +60,16 @@ describe("commas between both columns and decimals", () => {
   });
 });
 
-it("names the line of a table in which a power cut left NULs", () => {
-  expect(() => understood(logOf(wave(60, 25).with(40, "\0\0\0")))).toThrow(/^Line 42 /);
+it.each([0, 1, 2])("leaves out the row in whose cell %d a power cut left NULs", (at) => {
+  const rows = wave(60, 25).map((value, i) => ["ab"[i % 2], minute(i), value]);
+  const damaged = rows.with(40, rows[40].with(at, `${"\0".repeat(512)}${rows[40][at]}`));
+  const read = (some) => understood(["node,time,value", ...some].join("\n"));
+  expect(read(damaged)).toMatchObject({ rows: 59, nodes: ["a", "b"], leftOut: 1, empty: 0 });
+});
+
+it("asks for the unit of the first column of a table without headings, together with the rest", () => {
+  const log = wave(60, 25).map((value, i) => `${1405 + i * 1_800_000},${value},${value + 20.5}`);
+  expect(Object.keys(choicesOf(log.join("\n")))).toEqual(["timestamp", "value"]);
 });
 
 it("asks for the unit of bare times in a named column, and gives the span of messages", () => {
@@ -92,6 +120,7 @@ describe("the questions", () => {
 
   it.each([
     ["wanders", "time,temp,co2", (i) => `${20 + (i % 9) / 10},${co2(i)}`, undefined],
+    ["is a running total", "time,temp,x", (i) => `${20 + (i % 9) / 10},${27 * Math.floor(i / 7)}`, undefined],
     ["has a unit", "time,temp,CO2 (ppm)", (i) => `${20 + (i % 9) / 10},${600 + ((i * 7) % 23)}`, undefined],
     [
       "wanders within each room",
@@ -118,6 +147,11 @@ describe("the questions", () => {
     await assertProperty(["in turn", "at random"], property, { numRuns: 30 });
   });
 
+  it("offer numbered nodes whose rows stand in blocks", () => {
+    const rows = rowsOf((i) => `${minute(i % 50)},20.${i % 9},${Math.floor(i / 50)}`);
+    expect(choicesOf(["time,temp,x", ...rows].join("\n"), { value: "temp" }).node).toEqual(["x", "none"]);
+  });
+
   it("that remain in a form are those that the reader asks after the same answers", () => {
     const rows = rowsOf(
       (i) => `${minute(i)},${"ab"[i % 2]},${["open", "shut", "stuck"][i % 3]} door,${i % 5},20.${i % 9}`,
@@ -128,7 +162,7 @@ describe("the questions", () => {
     for (const choice of first.choices) {
       const left = later.map((question) => [
         question.flag,
-        remainingChoices(question, [choice]).map(({ name }) => name),
+        remainingChoices(question, [choice], {}).map(({ name }) => name),
       ]);
       const asked = choicesOf(log, { value: toAnswer("value", choice, []) });
       expect(Object.fromEntries(left.filter(([, names]) => names.length > 0)), choice.name).toEqual(asked);

@@ -27,10 +27,14 @@ export function createQuestionForm(
     ...fields.map(({ element }) => element),
     make("p", {}, make("button", { type: "submit", class: "log-go" }, "Read the log")),
   );
+  const readAnswers = (): FormValues => {
+    const answers = fields.map(({ answer }, at) => [questions[at].flag, answer()]);
+    return Object.fromEntries(answers.filter(([, answer]) => answer !== undefined));
+  };
   const narrowAll = (): void => {
     const earlier: ColumnChoice[] = [];
     for (const [at, { narrow, chosen }] of fields.entries()) {
-      narrow(remainingChoices(questions[at], earlier));
+      narrow(remainingChoices(questions[at], earlier, readAnswers()));
       earlier.push(...[chosen() ?? []].flat());
     }
   };
@@ -38,8 +42,7 @@ export function createQuestionForm(
   form.addEventListener("change", narrowAll);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    const answers = fields.map(({ answer }, at) => [questions[at].flag, answer()]);
-    onAnswers(Object.fromEntries(answers.filter(([, answer]) => answer !== undefined)));
+    onAnswers(readAnswers());
   });
   return form;
 }

@@ -270,6 +270,11 @@ class RowReader {
       this.#skipped.add(line);
       return;
     }
+    // A power cut leaves NULs in place of what was being written.
+    if (cells.some((cell) => cell.includes("\0"))) {
+      this.#skipped.add(line);
+      return;
+    }
     const timeUs = this.#parseTime(cells);
     if (!Number.isNaN(timeUs) && this.#isOverfull(cells)) {
       this.#overfull.add(line);

@@ -5,8 +5,13 @@ import { type ColumnNames, columnNames } from "./columns.ts";
 import { SEPARATORS, type SeparatorName, type TableFormat } from "./format.ts";
 
 /** Characters searched for the header. */
-export const PREFIX_LENGTH = 65_536;
+const PREFIX_LENGTH = 65_536;
 const CANDIDATES: readonly SeparatorName[] = ["comma", "semicolon", "tab"];
+/** Text has at most this share of control characters; random bytes have ten times as many. Our choice. */
+const MAX_CONTROL_SHARE = 0.01;
+/** A power cut or a reset leaves a run of NULs in a text, which counts once. */
+// biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is counted
+const CONTROLS = /\0+|[\x01-\x08\x0e-\x1a\x1c-\x1f]/g;
 
 /**
  * Returns the start of a file, for header detection.
@@ -19,7 +24,7 @@ export function readTextPrefix(pieces: TextChunks, fileName: string): string {
     if (prefix.length >= PREFIX_LENGTH) break;
   }
   if (prefix.replace(/^\uFEFF/, "").trim() === "") throw fileError("an empty file", fileName);
-  if (prefix.includes("\0"))
+  if (prefix.includes("\0") && prefix.match(CONTROLS)!.length > MAX_CONTROL_SHARE * prefix.length)
     throw fileError(
       "a file with NUL bytes, which is not UTF-8 text",
       fileName,

@@ -158,6 +158,12 @@ function clockWarnings(settings: PhaseSettings, context: ProtocolContext, prefix
 export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext, prefix = "phase."): Diagnostic[] {
   const { hasUnsteeredChecks, missesDatagrams } = context;
   const messages = clockWarnings(settings, context, prefix);
+  if (settings.coupling === "root" && settings.strength !== phaseParameters.strength.default)
+    messages.push(
+      diagnose("ignored-setting", `${prefix}strength has no effect with \`coupling: root\`, which follows one clock.`, {
+        path: `protocols.*.${prefix}strength`,
+      }),
+    );
   if (hasUnsteeredChecks !== false)
     messages.push(
       diagnose(

@@ -41,6 +41,14 @@ describe("FTSP", () => {
     expect(metrics.lifeDays.median).toBeGreaterThan(400);
   });
 
+  it.each(["root", "mean"])("warns of a strength exactly if it leaves the run unchanged, with %s", (coupling) => {
+    const set = [`protocols.por.coupling=${coupling}`, "warmup=0 s", "duration=20 min"];
+    const [usual, weak] = [set, [...set, "protocols.por.strength=0.1"]].map((own) => runText(LINE, own));
+    const warns = ({ diagnostics }) => diagnostics.some(({ code }) => code === "ignored-setting");
+    const isUnchanged = usual.protocols.por.digest === weak.protocols.por.digest;
+    expect([warns(usual), warns(weak), isUnchanged]).toEqual([false, coupling === "root", coupling === "root"]);
+  });
+
   it.each([
     ["root", 0, ["no-time-root"]],
     ["mean", 1, []],

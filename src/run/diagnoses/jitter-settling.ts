@@ -31,16 +31,26 @@ export function diagnoseJitter(
 ): Diagnostic[] {
   if (samples.length < SAMPLES_MIN) return [];
   const isMeasured = (atUs: number) => atUs > 0 && atUs >= warmupUs && atUs < durationUs;
-  const wanders = faultsOfKind(faults, "clock").some(({ atUs, untilUs }) => isMeasured(atUs) || isMeasured(untilUs));
+  const clockFaults = faultsOfKind(faults, "clock").filter(
+    ({ atUs, untilUs }) => isMeasured(atUs) || isMeasured(untilUs),
+  );
+  const wanders = clockFaults.length > 0;
   const factor = CHANGE_FACTOR[wanders ? "wandering" : "constant"];
-  const [firstUs, , thirdUs, lastUs] = quarterJittersUs(samples);
+  const quarters = quartersOf(samples);
+  const [firstUs, , thirdUs, lastUs] = quarters.map((quarter) => jitterUsOf(quarter)!);
   const isFinal = (jitterUs: number) =>
     Math.abs(jitterUs - lastUs) <= Math.max(RESOLUTION_US, (factor - 1) * Math.min(jitterUs, lastUs));
-  if (isFinal(firstUs)) return [];
+  // An unstable lock swings for ever, so its quarters differ by chance. A jitter that the last quarter still crosses is no trend.
+  const lateUs = quarters[3].map((sample) => jitterUsOf([sample])!);
+  const isCrossed = lateUs.some((jitterUs) => jitterUs >= firstUs) && lateUs.some((jitterUs) => jitterUs <= firstUs);
+  if (isFinal(firstUs) || isCrossed) return [];
   const finding = `the phase lock's jitter still changes, from ${formatTwoDigits(firstUs)} µs in the first quarter of the measured time to ${formatTwoDigits(lastUs)} µs in the last.`;
   const values = { reason: "jitter", firstUs, lastUs };
-  // Drifting clocks describe the site. Other faults are a run's subject, which no warm-up should hide.
-  if (movement !== undefined || faults.some(({ kind, atUs }) => kind !== "clock" && isMeasured(atUs)))
+  // Unless it is a drift that describes the site, a fault is a run's subject, which no warm-up should hide.
+  const isDisturbed =
+    clockFaults.some(({ isSiteDrift }) => !isSiteDrift) ||
+    faults.some(({ kind, atUs }) => kind !== "clock" && isMeasured(atUs));
+  if (movement !== undefined || isDisturbed)
     return [diagnose("not-settled", `${finding} Faults and movement can cause that.`, { level: "note", values })];
   // A decay that has not ended is continued down to the clocks' resolution.
   const isDecaying = !wanders && lastUs > RESOLUTION_US && thirdUs > Math.sqrt(factor) * lastUs;
@@ -57,7 +67,7 @@ export function diagnoseJitter(
   return [diagnose("not-settled", text, { level: "note", path: "warmup", values: { ...values, ...lengths } })];
 }
 
-function quarterJittersUs(samples: readonly JitterSample[]): number[] {
+function quartersOf(samples: readonly JitterSample[]): JitterSample[][] {
   const startOf = (quarter: number) => Math.floor((quarter * samples.length) / 4);
-  return [0, 1, 2, 3].map((quarter) => jitterUsOf(samples.slice(startOf(quarter), startOf(quarter + 1)))!);
+  return [0, 1, 2, 3].map((quarter) => samples.slice(startOf(quarter), startOf(quarter + 1)));
 }

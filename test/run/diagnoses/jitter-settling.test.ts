@@ -9,7 +9,8 @@ nodes: { count: 9, gateways: 0, placement: { kind: grid, spacing: 25 m }, clockD
 radio: { kind: ieee802154, listening: { kind: lpl, interval: 125 ms, phase: steered } }
 protocols: { por: { strength: 0.05 } }
 show: [residual jitter]`;
-const WANDERING = "faults=[{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm }]";
+const WANDERING =
+  "faults=[{ kind: clock, who: all, pick: 33 %, every: 10 min, for: 1 h, drift: 0.4 ppm, recovery: ignored }]";
 
 function jitterOf(...set: string[]) {
   const { diagnostics, protocols } = runText(SITE, set);
@@ -43,9 +44,25 @@ describe("a jitter that still changes", () => {
     expect([found.level, ...levels]).toEqual(["note", "note", "note", "warning", "warning", "warning"]);
   });
 
-  it("suggests no warm-up that would hide a fault", () => {
-    const { found } = jitterOf("faults=[{ who: node-1, at: 30 min, for: 1 min }]");
-    expect([found.level, found.values.suggestedWarmupS]).toEqual(["note", undefined]);
+  it.each(["for: 1 min", "kind: clock, for: 1 min, drift: 1 ppm"])(
+    "suggests no warm-up that would hide the fault { %s }",
+    (fault) => {
+      const { found } = jitterOf(`faults=[{ who: node-1, at: 30 min, ${fault} }]`, "duration=3 h");
+      expect([found.level, found.values.suggestedWarmupS]).toEqual(["note", undefined]);
+    },
+  );
+
+  it("suggests a warm-up where the drift describes the site", () => {
+    expect(jitterOf(WANDERING, "protocols.por.strength=0.5").found.values.suggestedWarmupS).toBeGreaterThan(0);
+  });
+
+  it("is not mistaken for the swings of an unstable lock, which no warm-up ends", () => {
+    const unstable = ["protocols.por.strength=2", "nodes.count=6", "warmup=2 h", "duration=4 h"];
+    for (const seed of [1, 2, 3]) {
+      const { found, jitterUs } = jitterOf(...unstable, `seed=${seed}`);
+      expect(jitterUs).toBeGreaterThan(500);
+      expect(found).toBeUndefined();
+    }
   });
 
   it("is not mistaken for the swings that wandering clocks cause", () => {

@@ -1,5 +1,6 @@
 /** Detects the format of the log that a scenario's sensor names. */
 
+import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
@@ -27,8 +28,7 @@ function readsTextLog(sensor: { readonly kind: string }): sensor is TextSettings
 }
 
 /** Cache by file and settings: a sweep opens the same log thousands of times. */
-const found = new Map<string, DetectedSettings>();
-const CACHE_MAX = 64;
+const found = new BoundedCache<DetectedSettings>(64);
 
 /**
  * Returns `sensor.format`, and a signal's time column, if they are needed and missing.
@@ -49,29 +49,34 @@ export function detectSensorFormat(
     isStored,
     sensor.kind === "csv" ? [sensor.timestamp, sensor.value, sensor.node] : sensor,
   ]);
-  if (!found.has(key)) {
-    if (found.size >= CACHE_MAX) found.clear();
-    found.set(
-      key,
-      sensor.kind === "csv"
-        ? detectFormat(sensor, log)
-        : sensor.kind === "text"
-          ? detectTextFormat(sensor, log, isStored)
-          : detectSignal(log, baseName(file), sensor),
-    );
-  }
-  const { format, ...columns } = found.get(key)!;
+  const { format, ...columns } = found.get(key, () => {
+    if (sensor.kind === "csv") return detectFormat(sensor, log);
+    return sensor.kind === "text" ? detectTextFormat(sensor, log, isStored) : detectSignal(log, baseName(file), sensor);
+  });
   return format && { ...columns, format };
 }
 
 /** A log error may suggest flags, which belong to `init` and not to scenarios. */
 function toSettingError(error: LogError): SettingError {
   const { path, sentences } = error;
-  const unit = error instanceof OpenQuestionsError && error.questions.find(({ flag }) => flag === "timestamp");
+  const questions = error instanceof OpenQuestionsError ? error.questions : [];
+  const unit = questions.find(({ flag }) => flag === "timestamp");
   if (unit) {
     const lines = unit.choices.map(({ name, about }) => `timestamp: ${JSON.stringify(name)} # ${about}`);
     const hint = ["Write one of these lines under sensor:", ...lines].join("\n  ");
     return new SettingError({ path, found: "times without a unit", expected: "their unit", cause: unit.text, hint });
+  }
+  const decimal = questions.find(({ flag }) => flag === "decimal");
+  if (decimal) {
+    const hint =
+      "If so, save it with semicolons between its columns. If not, resonance init with --decimal point writes sensor.format.";
+    return new SettingError({
+      path: "file",
+      found: "ambiguous commas",
+      expected: "a format",
+      cause: decimal.text,
+      hint,
+    });
   }
   const [cause, remedy] = sentences;
   const flagNote = path === "file" ? "" : " Flags belong to resonance init, which writes sensor.format.";

@@ -27,6 +27,17 @@ describe("commas between both columns and decimals", () => {
     expect(read).toThrow(expect.objectContaining({ path: "format.decimal" }));
   });
 
+  it("are not left to the default format of a scenario", () => {
+    const log = toLogText(
+      logOf(
+        split.map((cell) => `${cell},,`),
+        "timestamp,value,lat,lon",
+      ),
+    );
+    const sensor = { kind: "csv", file: "a.csv", timestamp: "timestamp", value: "value" };
+    expect(() => detectSensorFormat(sensor, () => ({ log }))).toThrow(/decimal commas.*sensor\.format/s);
+  });
+
   it("never cut a number off without a question, with or without headings", async () => {
     const tables = fc.record({
       decimals: fc.array(fc.nat(3), { minLength: 1, maxLength: 3 }).filter((counts) => counts.some(Boolean)),

@@ -43,7 +43,7 @@ const parameters = describe({
     optional: true,
   }),
   deadband: quantity("sensor", {
-    doc: "The deadband that the protocol's threshold stands for, if the threshold was moved between two steps of a log. A threshold in the sensor's unit writes it.",
+    doc: "Only in a stored scenario: the deadband that the protocol's threshold stands for, if the threshold was moved between two steps of a log.",
     exclusiveMinimum: 0,
     optional: true,
   }),

@@ -83,7 +83,7 @@ function rowFilterHint(root: FreeSettings, row: string): string {
 }
 
 /** Suggests the right place for a key that exists at the top level, in another section or in another protocol. */
-function misplacedKeyHint(path: SettingPath, root: FreeSettings): string | undefined {
+export function misplacedKeyHint(path: SettingPath, root: FreeSettings): string | undefined {
   const key = String(path.at(-1));
   const { settings, protocol } = scenarioDescription;
   if (key.includes(".")) {

@@ -54,6 +54,8 @@ function variant({ catalogue }: Variant): fc.Arbitrary<object> {
 function members(parameters: Parameters): fc.Arbitrary<{ [name: string]: unknown }> {
   // Modules and fragments would have to be on the disk.
   const { boardFrom: _, include: _include, ...others } = parameters;
+  // Only a stored scenario has an encoder's deadband.
+  if (others.levels !== undefined) delete others.deadband;
   // Loading draws all of the published samples, to derive their range.
   if (others.samples?.type === "integer") others.samples = { ...others.samples, maximum: 12_000 };
   const entries = Object.entries(others).map(([name, parameter]) => {

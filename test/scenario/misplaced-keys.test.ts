@@ -34,6 +34,17 @@ describe("an unknown key that belongs elsewhere", () => {
       expect(placesOf(`protocols.resonance.${name}`)).toEqual(["protocols.resonance.threshold"]);
   });
 
+  it.each(["encoder", "protocols.resonance.encoder"])("includes a deadband under %s, unless it is stored", (owner) => {
+    const set = `${owner}={ kind: level-hdc, range: [20 Hz, 80 Hz], deadband: 5 Hz }`;
+    expect(hintsWith(set)).toEqual([expect.stringContaining("protocols.resonance.threshold")]);
+    expect(parseScenario(SCENE, { file: "test.yaml", set: [set, "resolved=true"] }).ok).toBe(true);
+  });
+
+  it.each(["gossip", "vFrames", "phaseLocking"])("gets the setting that switches on the part %s", (part) => {
+    const [, key, value] = /^write (\w+): ([^;]+);/u.exec(hintsWith(`protocols.resonance.${part}=true`)[0]);
+    expect(hintsWith(`protocols.resonance.${key}=${value}`)).toEqual([]);
+  });
+
   it("is not sent to the sensor's period if it is an interval of the radio", () => {
     expect(hintsWith("interval=1 s")).toEqual([expect.stringContaining("sensor.every")]);
     expect(hintsWith("radio={ kind: ieee802154, listening: { kind: tsch, interval: 1 s } }")).toEqual([undefined]);
@@ -57,4 +68,9 @@ describe("an unknown key that belongs elsewhere", () => {
     expect(hintsWith("nodes.nodes=3")).toEqual([undefined]);
     expect(hintsWith("nodes.sensor=3")).toEqual([expect.stringMatching(/sensor.*top level/)]);
   });
+});
+
+it("a bare number for the battery is a capacity without its unit", () => {
+  const { problems } = parseScenario(`${SCENE}battery: 1000`, { file: "test.yaml" });
+  expect(problems).toMatchObject([{ path: "battery", expected: expect.stringContaining("mAh") }]);
 });

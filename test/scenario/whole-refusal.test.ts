@@ -6,7 +6,7 @@ import { createFileReader, openRunSpec } from "../../src/addons/browser/page/eng
 import { planStudy } from "../../src/features/sweep/study-plan.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { completeRefusal } from "../../src/platform/node/refusal.ts";
-import { openScenario } from "../../src/platform/node/scenario-file.ts";
+import { checkScenario, openScenario } from "../../src/platform/node/scenario-file.ts";
 import { rewriteYaml } from "../../src/scenario/rewrite-yaml.ts";
 import { assertProperty, reach } from "../support/properties.ts";
 import { runDerived } from "../support/scenarios.ts";
@@ -91,6 +91,11 @@ describe("one refusal", () => {
       ["protocols.mqtt.fast", "protocols.mqtt.fast"],
     ],
     [
+      ["sensor:", "protocols: [mqtt, resonance]"],
+      ["protocols.resonance.threshold", "sensor"],
+    ],
+    [["faults: [{ kind: outage, node: gateway, at: 1 h, share: 5 % }]"], ["faults[0].kind", "faults[0].node"]],
+    [
       ["radio: ieee802154", "faults: [{ who: nobody, at: 1 h }]", "routing: known"],
       ["faults[0].who", "radio.listening"],
     ],
@@ -107,6 +112,34 @@ describe("one refusal", () => {
     [["verdict: { require: 5 }", "tune: auto"], "verdict.require"],
   ])("for %j has nothing that only follows from setting %s aside", (lines, path) => {
     expect(pathsOf(siteWith(...lines))).toEqual([path]);
+  });
+
+  it("names compare.only for a row that compare added, and for no other", () => {
+    const far = [
+      "nodes: { count: 2, board: rak4631, placement: line }",
+      "radio: { kind: lora, region: us915, preset: DR0 }",
+    ];
+    const hintsWith = (...lines) =>
+      checkScenario({ ...request, text: stringify(siteWith(...far, ...lines)) }).problems.map(({ hint }) =>
+        hint.includes("compare.only"),
+      );
+    expect(hintsWith("protocols:", "compare: { deadband: 1 °C, only: [mqtt-sn] }")).toEqual([true]);
+    expect(hintsWith("protocols: [mqtt-sn]")).toEqual([false]);
+  });
+
+  it.each([
+    ["pdr: 95 %", "verdict.require"],
+    ["txPower: [0 dBm, 4 dBm]", "radio.txPower"],
+  ])("has the place of tune's unknown key in %j", (entry, place) => {
+    const { problems } = refusalOf(siteWith(`tune: { ${entry} }`, "verdict: { require: [pdr >= 95 %] }"));
+    expect(problems).toMatchObject([{ path: `tune.${entry.split(":")[0]}`, hint: expect.stringContaining(place) }]);
+  });
+
+  it.each([
+    ["÷ best", "* best"],
+    ["clean: PDR", "verdict.also"],
+  ])("has a remedy for the heading %j, which is no metric", (heading, remedy) => {
+    expect(refusalOf({ ...SITE, show: [heading] }).problems).toMatchObject([{ hint: expect.stringContaining(remedy) }]);
   });
 
   it("offers no value beside an unknown key that may hold it", () => {
@@ -174,6 +207,7 @@ describe("the answers", () => {
     choose("audience: sink", "audience: all"),
     choose("battery: cr2032", "battery: { solar: { panel: 0.1 W, latitude: 52 } }"),
     choose(
+      "sensor:",
       "sensor: vibration",
       "sensor: { kind: episodes, baseline: 20 }",
       "sensor: { kind: vibration, baseline: 4 °C }",
@@ -204,7 +238,8 @@ describe("the answers", () => {
           for (const answer of answersIn(problem).slice(1)) {
             reach("a later answer");
             // Another answer may raise questions of its own, but no error.
-            const next = refusalOf({ ...pasted, ...answer });
+            const others = problems.flatMap((other) => (other === problem ? [] : answersIn(other)[0]));
+            const next = refusalOf(Object.assign({}, site, ...others, answer));
             expect(next.problems.map(({ path }) => path)).not.toContain(problem.path);
             expect(next.problems.length === 0 || next.completed !== undefined).toBe(true);
           }
@@ -288,6 +323,12 @@ describe("a log's columns", () => {
     const options = optionsFor(`timestamp,${heading},value`);
     expect(pathsOf(logSite(), options)).toEqual(["sensor.node"]);
     for (const node of [heading, "none"]) expect(pathsOf(logSite(`, node: ${node}`), options)).toEqual([]);
+  });
+
+  it("are offered without a refused key only if a line has its value under the right one", () => {
+    const { problems } = refusalOf(logSite(", column: temperature, colour: red"), optionsFor("time,bed,temperature"));
+    const keys = problems.flatMap(answersIn).map(({ sensor }) => ["column" in sensor, "colour" in sensor].join());
+    expect(new Set(keys)).toEqual(new Set(["false,true"]));
   });
 
   it("come together with the unit of bare times", () => {

@@ -59,7 +59,7 @@ export function setAside(trial: Trial, { problem, keys }: Finding): { trial: Tri
 const withoutKind = (path: string): string => path.replace(/\.kind$/u, "");
 
 /** A copy without the value at a path, or the same settings if there is none. A list of protocols has its names as keys. */
-function without(settings: unknown, [key, ...rest]: SettingPath): unknown {
+export function without(settings: unknown, [key, ...rest]: SettingPath): unknown {
   if (typeof settings !== "object" || settings === null) return settings;
   if (rest.length > 0) {
     const inner = without(valueAt(settings, [key]), rest);

@@ -12,10 +12,11 @@ import { MAXIMUM_PROBLEMS, type ParsedYaml, parseYaml } from "../parse-yaml.ts";
 import { formatSettingPath, inCell, type ScenarioProblem, sortProblems, withHint } from "../problem.ts";
 import { parseRespelt } from "../respell.ts";
 import { rewriteYaml, withCommentAbove } from "../rewrite-yaml.ts";
-import { isSettings } from "../shape.ts";
+import { isSettings, valueAt } from "../shape.ts";
+import type { SettingPath } from "../value-error.ts";
 import { VARIANTS } from "../variants.ts";
 import { YamlLocator } from "../yaml-locator.ts";
-import { type Finding, type PlacedAnswer, placeAnswer, setAside, type Trial } from "./trial.ts";
+import { type Finding, type PlacedAnswer, placeAnswer, setAside, type Trial, without } from "./trial.ts";
 
 export interface Refusal {
   /** In the order of the file. */
@@ -229,6 +230,14 @@ class RefusalSearch {
     return steps.flatMap(({ answers: [first] }) => (first === undefined || first.overrides ? [] : first.answer));
   }
 
+  /** The file's settings, without a refused key whose value an answer puts under the right one. Any other would be lost in silence. */
+  #withoutMovedKeys(): FreeSettings {
+    const answered = this.#firstAnswers(this.#steps).flatMap(({ values }) => values);
+    const isMoved = (keys: SettingPath): boolean =>
+      answered.some(([at, value]) => at[0] === keys[0] && value === valueAt(this.#written, keys));
+    return this.#removed.map(pathKeys).filter(isMoved).reduce(without, this.#written) as FreeSettings;
+  }
+
   #withLines(step: Step): ScenarioProblem {
     const { problem, answers } = step;
     const { cell, firstCell, ...anywhere } = problem;
@@ -244,7 +253,10 @@ class RefusalSearch {
         ["An override replaces the file's section, so add one of these:", ...flags].join("\n  "),
       );
     }
-    const own = withAnswers(this.#written, this.#firstAnswers(this.#steps.filter((other) => other !== step)));
+    const own = withAnswers(
+      this.#withoutMovedKeys(),
+      this.#firstAnswers(this.#steps.filter((other) => other !== step)),
+    );
     const asked = withHint(anywhere, formatAnswers(inFile, own));
     return inFile[0].values[0][0][1] === VARIANTS ? inCell(asked, firstCell!) : asked;
   }

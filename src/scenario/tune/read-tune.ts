@@ -1,10 +1,12 @@
 /** Validates a scenario's `tune` section: the narrowed ladders and the effort of the search. */
 
+import { scenarioDescription } from "../description.ts";
 import type { LoadResult } from "../load.ts";
 import { isWithin } from "../network-overrides.ts";
 import { MAXIMUM_PROBLEMS } from "../parse-yaml.ts";
 import { formatProblem, type ProblemLocation, type ScenarioProblem } from "../problem.ts";
 import type { Scenario, Settings } from "../resolved.ts";
+import { misplacedKeyHint } from "../setting-places.ts";
 import { isSettings } from "../shape.ts";
 import type { Parameters, SweptValue } from "../sweep/axis.ts";
 import { classifyAxis } from "../sweep/classify-axis.ts";
@@ -119,7 +121,10 @@ function findEnablingKinds(path: string, scenario: Scenario, listed: readonly st
   return [...new Map([...changes, {}].map((change) => [JSON.stringify(change), change])).values()];
 }
 
-function checkFreePath(path: string, { sweep, scenario: { settings } }: TuneContext): InvalidValue | undefined {
+function checkFreePath(
+  path: string,
+  { sweep, scenario: { settings, written } }: TuneContext,
+): InvalidValue | undefined {
   const swept = Object.keys(sweep.locations).find((located) => isWithin(path, located) || isWithin(located, path));
   if (swept !== undefined) {
     const hint = "a swept setting takes its swept values: remove it from tune or from the sweep";
@@ -131,8 +136,12 @@ function checkFreePath(path: string, { sweep, scenario: { settings } }: TuneCont
     const hint = didYouMean(name, names) ?? "add it to protocols";
     return { found: `the protocol ${name}`, expected: `one of the scenario's: ${names.join(", ")}`, hint };
   }
-  const hint = name === undefined && !Object.hasOwn(settings, path) && didYouMean(path, Object.keys(TUNE_COUNTS));
-  return hint ? { found: "an unknown key", expected: "budget, seeds or a setting's path", hint } : undefined;
+  if (name !== undefined || path === "protocols" || Object.hasOwn(scenarioDescription.settings, path)) return undefined;
+  const places = misplacedKeyHint([path], written);
+  const hint =
+    didYouMean(path, Object.keys(TUNE_COUNTS)) ??
+    `a limit belongs in verdict.require, as in [pdr >= 95 %]${places === undefined ? "" : `; for a setting, ${places}`}`;
+  return { found: "an unknown key", expected: "budget, seeds or a setting's path", hint };
 }
 
 function checkTunable(path: string, values: readonly SweptValue[], settings: Settings): InvalidValue | undefined {

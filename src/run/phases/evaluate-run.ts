@@ -1,10 +1,24 @@
+/** Scores a run's estimates and alarms. Test alarms get a run of their own, since they would count as messages, losses and costs of the site. */
+
+import { US_PER_S } from "../../../models/base/units.ts";
 import { evaluateEstimates } from "../evaluation/evaluate.ts";
 import type { Evaluation } from "../evaluation/evaluation-result.ts";
+import { type SlowestAlarm, slowerAlarm } from "../evaluation/slowest-alarm.ts";
 import { settlingTimeUs } from "../metrics/settling.ts";
-import type { ProtocolRun } from "./record.ts";
+import { CLEARING_US } from "../plan/test-alarms.ts";
+import { type ProtocolRun, recordRun, startRun } from "./record.ts";
+
+/** The run's own alarms and the test alarms share one delay. Yields during the run of the latter. */
+export function* evaluateRun(run: ProtocolRun): Generator<number, Evaluation> {
+  const evaluation = scoreEstimates(run);
+  const tested = yield* testAlarms(run);
+  if (tested === undefined) return evaluation;
+  evaluation.totals.slowestAlarm = slowerAlarm(evaluation.slowestAlarm, tested);
+  return { ...evaluation, slowestAlarm: evaluation.totals.slowestAlarm };
+}
 
 /** Compares the subscribers' estimates with the ground truth. */
-export function evaluateRun({
+function scoreEstimates({
   builtWorld,
   builtProtocol,
   world,
@@ -26,4 +40,25 @@ export function evaluateRun({
     filtersCrossings: (node: number) => builtProtocol.filtersCrossings && record.droppedAtSource[node] === 0,
   };
   return evaluateEstimates(estimates, input, builtWorld.context.trafficBytes === undefined ? undefined : record);
+}
+
+/** The slowest alarm of a run with the test alarms; `undefined` without such a run. It ends early if they have all arrived. */
+function* testAlarms({ builtWorld, builtProtocol }: ProtocolRun): Generator<number, SlowestAlarm | undefined> {
+  const { testedNodes: nodes, world: spec } = builtWorld;
+  if (nodes === undefined) return undefined;
+  function* runUntil(durationUs: number): Generator<number, SlowestAlarm | undefined> {
+    const tested = { ...builtWorld, world: { ...spec, nodes: nodes!, durationUs }, recovery: undefined };
+    const run = startRun(tested, builtProtocol, { omitsFollowedLife: true });
+    yield* recordRun(run, {});
+    return scoreEstimates(run).slowestAlarm;
+  }
+  const lastUs = nodes.reduce(
+    (us, { sensor }) => Math.max(us, sensor?.tests?.at(-1)?.untilUs ?? 0),
+    spec.warmupUs ?? 0,
+  );
+  if (lastUs + CLEARING_US < spec.durationUs) {
+    const slowest = yield* runUntil(lastUs + CLEARING_US);
+    if ((slowest?.delayS ?? Infinity) * US_PER_S < CLEARING_US) return slowest;
+  }
+  return yield* runUntil(spec.durationUs);
 }

@@ -6,9 +6,9 @@ import {
   diagnose,
   uncodedDiagnostics,
 } from "../../../models/base/diagnostics/diagnostic.ts";
-import { withEncodingTime } from "../../run/store/encoding-time.ts";
 import { inferStep, type StoredEncoder } from "../../run/store/filter-step.ts";
 import { withFormerError } from "../../run/store/former-error.ts";
+import { withEncodingTime } from "../../run/store/upgrade-run.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { mergeOccurrences, warningTexts } from "../diagnostics.ts";
 import type { Arm, ConditionOutcome, Study, TestedCondition } from "../study.ts";

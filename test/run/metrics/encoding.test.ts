@@ -6,7 +6,7 @@ import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { run } from "../../../src/run/run.ts";
-import { withEncodingTime } from "../../../src/run/store/encoding-time.ts";
+import { withEncodingTime } from "../../../src/run/store/upgrade-run.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const FIELD = `title: accelerators

@@ -23,6 +23,7 @@ export function problemAt(location: string | undefined, path: string, details: P
 export interface ProblemDetails {
   readonly found?: string;
   readonly expected?: string;
+  readonly cause?: string;
   readonly hint?: string;
 }
 

@@ -23,7 +23,7 @@ describe("a scenario without a sensor", () => {
 
   it("is rejected if a protocol reports readings, and the error names the protocol", () => {
     expect(problems(computing("{ pipeline: { kind: inference }, mqtt: }"))).toEqual([
-      problemAt("1:1", "sensor", { found: "nothing", expected: "vibration, ", hint: "mqtt" }),
+      problemAt("1:1", "sensor", { found: "nothing", cause: "mqtt", hint: "sensor: {" }),
     ]);
   });
 });

@@ -30,11 +30,6 @@ export function deadbandOf(arm: Arm): number | undefined {
   return setting?.path.endsWith(`.${filter.path}`) ? setting.value : splitUnit(filter.value)?.value;
 }
 
-/** The effective deadband nearest to a wanted one that any threshold has with the same encoder. */
-export function nearestDeadband({ step }: Threshold, wanted: number): number {
-  return effectiveDeadband(wanted, step);
-}
-
 /** The path of an arm's filter in the scenario; "" if it has none. */
 export function filterPathOf({ protocol, filter }: Arm): string {
   return filter === undefined ? "" : `protocols.${protocol}.${filter.path}`;

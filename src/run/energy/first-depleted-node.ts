@@ -107,7 +107,7 @@ function measureDrain(
 }
 
 /** Converts the energies of a first node to die into their parts of its mean current; `undefined` if it drew nothing. */
-export function findCurrentPerJ({ drainJ }: FirstBattery, meanCurrentA: number | null | undefined): number | undefined {
+function findCurrentPerJ({ drainJ }: FirstBattery, meanCurrentA: number | null | undefined): number | undefined {
   const drawnJ = drainJ ? sumOf(Object.values(drainJ)) - drainJ.selfDischarge : 0;
   return drawnJ > 0 && meanCurrentA ? meanCurrentA / drawnJ : undefined;
 }

@@ -5,6 +5,7 @@ import { absenceOf, isNeverProjected, RAW } from "../metrics/metric-columns.ts";
 import { limitedPaths, metricValue } from "../metrics/metric-value.ts";
 import { DOWNTIME, isRecorded } from "../metrics/registry.ts";
 import type { CheckedExpectation, FoundValue } from "../result/result.ts";
+import type { Interval } from "../statistics/confidence-sequence.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
 import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
 import { BEST, subtractReference } from "./parse-reference.ts";
@@ -18,6 +19,17 @@ export const HOLDS: { readonly [comparison in ComparisonOperator]: (value: numbe
   ">=": (value, limit) => value >= limit,
   "=": (value, limit) => value === limit,
 };
+
+/** Whether a comparison holds for all values of an interval, for some, or for none. */
+export function judgeInterval(
+  { low, high }: Interval,
+  comparison: ComparisonOperator,
+  limit: number,
+): "met" | "borderline" | "missed" {
+  const ends = [low, high].filter((end) => HOLDS[comparison](end, limit)).length;
+  if (ends === 2) return "met";
+  return ends === 1 || (low < limit && limit < high) ? "borderline" : "missed";
+}
 
 /**
  * Evaluates an expectation on one run's metrics. An unknown metric does not meet it.

@@ -7,8 +7,6 @@ import { absenceOf, declarationOf, metricColumn, RAW, splitGroupPath, splitQuoti
 import { divideUnits } from "./quotient-unit.ts";
 import { ALARM_DELAY, describeMetric } from "./registry.ts";
 
-export { CROWDED_OUT } from "./derived-metrics.ts";
-
 type Fields = { readonly [name: string]: unknown };
 type Reader = (run: object) => number | undefined;
 

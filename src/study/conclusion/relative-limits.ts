@@ -1,6 +1,6 @@
 /** Limits that are measured from another protocol, or from the best. They are judged by the differences on the same seeds. */
 
-import { appliesTo, HOLDS } from "../../run/expect/check.ts";
+import { appliesTo, HOLDS, judgeInterval } from "../../run/expect/check.ts";
 import type { ComparisonOperator } from "../../run/expect/parse-expectation.ts";
 import { BEST, type Reference, subtractReference } from "../../run/expect/parse-reference.ts";
 import {
@@ -128,8 +128,7 @@ export function judgePaired(
   const estimate = meanEstimate(bySeed, method);
   if (estimate === undefined) return undefined;
   const { mean, interval } = estimate;
-  const holds = (value: number): boolean => HOLDS[limit.comparison](value, limit.relation.offset);
-  const isMetByMean = holds(mean);
+  const isMetByMean = HOLDS[limit.comparison](mean, limit.relation.offset);
   const isItself = arm.worlds.every((run, seed) => run === partners[seed]);
   if (interval === undefined || isItself) {
     const isFinal = isItself || method === "none" || !Number.isFinite(mean);
@@ -144,7 +143,6 @@ export function judgePaired(
   const unseen = unseenShare(arm, limit.metric);
   const low = Math.min(interval.low, mean - unseen);
   const high = Math.max(interval.high, mean + unseen);
-  const mayHold = holds(low) || holds(high) || (low < limit.relation.offset && limit.relation.offset < high);
-  const status = holds(low) && holds(high) ? "met" : mayHold ? "borderline" : "missed";
+  const status = judgeInterval({ low, high }, limit.comparison, limit.relation.offset);
   return { difference: { ...estimate, interval: { low, high } }, bySeed, status, isMetByMean };
 }

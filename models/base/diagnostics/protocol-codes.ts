@@ -177,8 +177,7 @@ export const PROTOCOL_CODES = {
     predicts: "missedAlarms",
     cause:
       "The threshold is near or above the median distance between the texts' vectors, or too high for rounded weights; that is only a note once a run has measured the missed alarms.",
-    remedy:
-      "For numeric readings, write `compare`. Otherwise, sweep lower values of `threshold`, and read the missed alarms: they can occur without this warning.",
+    remedy: "Sweep lower values of `threshold`, and read the missed alarms: they can occur without this warning.",
   },
   "new-texts": {
     level: "warning",

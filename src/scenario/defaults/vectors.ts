@@ -138,6 +138,8 @@ export function deriveVectors(
     const aligns = hasPart(row, "alignment");
     if (encodesLevels(encoder) && !aligns)
       site.fill([...path, "vector"], "binary", "one bit holds each of this encoder's components");
+    if (encodesLevels(encoder) && sectionOf(row.entry.alignment).with === "gateway")
+      site.fill([...path, "vector"], "i8", "no denser packing carries a rotated vector");
     if (encoder.kind !== "level-hdc") continue;
     const deadband = deadbands.get(row.name);
     const scale = deadband && readScale(deadband, encoder);

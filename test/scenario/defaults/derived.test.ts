@@ -68,6 +68,7 @@ describe("a derived value", () => {
     [`${OF_ROW}.encoder.dimensions`, [`${OF_ROW}.threshold=0.3 °C`, ALIGNED], 104],
     [`${OF_ROW}.vector`, [], "binary"],
     [`${OF_ROW}.vector`, [ALIGNED], undefined],
+    [`${OF_ROW}.vector`, [`${OF_ROW}.alignment.with=gateway`], "i8"],
     [`${OF_ROW}.radio.listening.phase`, [`${OF_ROW}.phase={}`], "steered"],
     [`${OF_ROW}.radio.listening.phase`, [], undefined],
     [`${OF_ROW}.radio.listening.phase`, [`${OF_ROW}.phase={}`, "radio.listening.phase=independent"], undefined],

@@ -7,6 +7,7 @@ import type {
   ProtocolSite,
   ProtocolUsage,
 } from "../../../sim/protocol/framework/protocol-profile.ts";
+import { inactivePhaseSettings } from "../../../sim/protocol/resonance/phase-locking/settings.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { namesAlarm } from "../../scenario/defaults/test-alarms.ts";
 import { surveySources } from "../../scenario/describe-traffic.ts";
@@ -52,6 +53,9 @@ export function findInactiveSettings(settings: Settings): InactiveSetting[] {
     ...apply("", clockRules(settings)),
     ...apply("radio.", radioRules(settings, rows)),
     ...rows.flatMap((row) => apply(`protocols.${row.name}.`, protocolRules(row))),
+    ...rows.flatMap(({ name, entry: { phase } }) =>
+      typeof phase === "object" ? apply(`protocols.${name}.phase.`, inactivePhaseSettings(phase)) : [],
+    ),
   ];
 }
 

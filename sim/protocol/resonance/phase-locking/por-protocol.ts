@@ -4,7 +4,14 @@ import { BaseNode } from "../../framework/base-node.ts";
 import { FORWARDING_COUNTERS } from "../../framework/counters.ts";
 import { defineProtocol } from "../../framework/protocol-model.ts";
 import { withPhaseLock } from "./phase-locked-node.ts";
-import { buildPhaseNetwork, PHASE_COUNTERS, phaseNotes, phaseParameters, phaseWarnings } from "./settings.ts";
+import {
+  buildPhaseNetwork,
+  inactivePhaseSettings,
+  PHASE_COUNTERS,
+  phaseNotes,
+  phaseParameters,
+  phaseWarnings,
+} from "./settings.ts";
 
 /** A node that sends nothing. */
 class IdleNode extends BaseNode {
@@ -36,6 +43,7 @@ export const por = defineProtocol({
   profile: { isPhaseLock: true, events: "none", dissector: "resonance" },
   route: () => undefined,
   build: (settings) => withPhaseLock(idleProtocol, buildPhaseNetwork(settings)),
+  inactiveSettings: inactivePhaseSettings,
   notes: (settings) => ["Nothing is sensed or reported, and sleepy nodes take no part.", ...phaseNotes(settings)],
   diagnostics: (settings, context) => phaseWarnings(settings, context, ""),
   heartbeats: () => [],

@@ -1,6 +1,7 @@
 /** Settings of Proof-of-Resonance phase locking, with their checks, notes, warnings and counters. */
 
 import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
+import type { InactiveRules } from "../../../../models/base/inactive-rule.ts";
 import { choice, describe, quantity, real, type Values } from "../../../../models/base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import type { Facts } from "../../framework/counters.ts";
@@ -68,6 +69,10 @@ export const phaseParameters = describe({
 });
 
 export type PhaseSettings = Values<typeof phaseParameters>;
+
+export function inactivePhaseSettings({ coupling }: PhaseSettings): InactiveRules<PhaseSettings> {
+  return [[coupling === "root", ["strength", "search"], "with coupling: root, nodes follow one gateway's clock"]];
+}
 
 const PHASE_GROUP = {
   type: "group",
@@ -158,12 +163,6 @@ function clockWarnings(settings: PhaseSettings, context: ProtocolContext, prefix
 export function phaseWarnings(settings: PhaseSettings, context: ProtocolContext, prefix = "phase."): Diagnostic[] {
   const { hasUnsteeredChecks, missesDatagrams } = context;
   const messages = clockWarnings(settings, context, prefix);
-  if (settings.coupling === "root" && settings.strength !== phaseParameters.strength.default)
-    messages.push(
-      diagnose("ignored-setting", `${prefix}strength has no effect with \`coupling: root\`, which follows one clock.`, {
-        path: `protocols.*.${prefix}strength`,
-      }),
-    );
   if (hasUnsteeredChecks !== false)
     messages.push(
       diagnose(

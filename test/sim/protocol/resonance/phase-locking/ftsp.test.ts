@@ -41,12 +41,17 @@ describe("FTSP", () => {
     expect(metrics.lifeDays.median).toBeGreaterThan(400);
   });
 
-  it.each(["root", "mean"])("warns of a strength exactly if it leaves the run unchanged, with %s", (coupling) => {
+  it.each([
+    ["strength=0.1", "root"],
+    ["strength=0.1", "mean"],
+    ["search=7 s", "root"],
+    ["search=7 s", "mean"],
+  ])("warns of %s exactly if it leaves the run unchanged, with %s", (setting, coupling) => {
     const set = [`protocols.por.coupling=${coupling}`, "warmup=0 s", "duration=20 min"];
-    const [usual, weak] = [set, [...set, "protocols.por.strength=0.1"]].map((own) => runText(LINE, own));
-    const warns = ({ diagnostics }) => diagnostics.some(({ code }) => code === "ignored-setting");
-    const isUnchanged = usual.protocols.por.digest === weak.protocols.por.digest;
-    expect([warns(usual), warns(weak), isUnchanged]).toEqual([false, coupling === "root", coupling === "root"]);
+    const [usual, changed] = [set, [...set, `protocols.por.${setting}`]].map((own) => runText(LINE, own));
+    const warns = ({ diagnostics }) => diagnostics.some(({ code }) => code === "no-effect");
+    const isUnchanged = usual.protocols.por.digest === changed.protocols.por.digest;
+    expect([warns(usual), warns(changed), isUnchanged]).toEqual([false, coupling === "root", coupling === "root"]);
   });
 
   it.each([

@@ -99,7 +99,7 @@ export type RequestBody = Exclude<WithoutId<EngineRequest>, { readonly kind: "st
 export interface Engine {
   /**
    * Sends a request. The last response is `done` or `refused`.
-   * @returns a function that cancels the request
+   * @returns a function that cancels the request, after which only `done` follows
    */
   readonly ask: (request: RequestBody, onAnswer: (answer: EngineResponse) => void) => () => void;
 }

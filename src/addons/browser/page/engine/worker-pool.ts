@@ -14,7 +14,7 @@ export type WorkerRequest =
   | { readonly kind: "start"; readonly script: string; readonly workers: number };
 
 export interface RequestHandle {
-  /** Cancels the request; its final response follows shortly. */
+  /** Cancels the request. Its only further response is `done`, which follows shortly. */
   readonly stop: () => void;
   /** Finishes advice early with the results so far. */
   readonly conclude: () => void;
@@ -23,6 +23,7 @@ export interface RequestHandle {
 interface Task {
   readonly request: EngineRequest;
   readonly onResponse: (response: EngineResponse) => void;
+  isStopped?: true;
 }
 
 interface Slot {
@@ -63,6 +64,7 @@ export class WorkerPool {
 
   #stop(task: Task): void {
     const done = { id: task.request.id, kind: "done" } as const;
+    task.isStopped = true;
     if (this.#waiting.includes(task)) {
       this.#waiting.splice(this.#waiting.indexOf(task), 1);
       task.onResponse(done);
@@ -118,7 +120,9 @@ export class WorkerPool {
     if (task?.request.id !== response.id) return;
     const isLast = response.kind === "done" || response.kind === "refused";
     if (isLast) slot.task = undefined;
-    task.onResponse(response);
+    // A worker sees a stop only between steps, and a late result would appear in the view that has replaced its own.
+    if (!task.isStopped) task.onResponse(response);
+    else if (isLast) task.onResponse({ id: response.id, kind: "done" });
     if (isLast) this.#startNext();
   }
 }

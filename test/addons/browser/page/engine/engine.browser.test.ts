@@ -67,13 +67,11 @@ describe.skipIf(chromiumPath === undefined)("web workers of a standalone page in
   });
 
   it("stop on cancellation, and serve the next request", async () => {
-    const [site, reel, ...more] = await engine.answers(
+    const answers = await engine.answers(
       { kind: "film", protocol: "resonance", asked: askedOfShipped("factory-hall") },
       { workers: 1, stopAfter: 2 },
     );
-    expect([site!.kind, reel!.kind, more.at(-1)!.kind]).toEqual(["site", "reel", "done"]);
-    // A complete trace has 200 chunks.
-    expect(more.length).toBeLessThan(200);
+    expect(answers.map(({ kind }) => kind)).toEqual(["site", "reel", "done"]);
     expect(await engine.answers({ kind: "open", asked: judge.asked })).toMatchObject([
       { kind: "site" },
       { kind: "done" },

@@ -4,7 +4,7 @@ import { type Diagnostic, diagnose } from "../../base/diagnostics/diagnostic.ts"
 import { SettingError } from "../../base/setting-error.ts";
 import { type LogText, lineEndOf, toLogText } from "./sample.ts";
 
-const REPLACEMENT = "\ufffd";
+export const REPLACEMENT = "\ufffd";
 
 /** A warning that names the first line with invalid bytes, if there is one. */
 export function encodingWarnings(content: LogText | string, file: string): readonly Diagnostic[] {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
-import { decodeUpload } from "../../../src/addons/browser/page/app/uploads.ts";
+import { decodeUpload } from "../../../src/addons/browser/page/input-bytes.ts";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 import { chunkedFileText, hashFile } from "../../../src/platform/node/text-file.ts";
 import { sha256Hex } from "../../../src/run/store/sha256.ts";

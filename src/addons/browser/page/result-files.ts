@@ -2,8 +2,8 @@
 import type { Answer } from "../../../../reports/answer/answer.ts";
 import { tableCsv } from "../../../../reports/answer/csv.ts";
 import { renderAnswerPage } from "../../../../reports/page/answer-page.ts";
-import { toFileContent } from "../../../platform/node/file-text.ts";
 import { saveButton } from "./dom.ts";
+import { contentToSave } from "./input-bytes.ts";
 
 /**
  * Offers a result's table as CSV, and all of it as a report.
@@ -23,5 +23,5 @@ export function createResultButtons(
 
 /** Offers input files, by name. */
 export function createFileButtons(files: { readonly [name: string]: string }): HTMLButtonElement[] {
-  return Object.entries(files).map(([name, text]) => saveButton(name, () => toFileContent(text)));
+  return Object.entries(files).map(([name, text]) => saveButton(name, () => contentToSave(text)));
 }

@@ -1,6 +1,7 @@
 /** Asks the user for a scenario's input files that the page does not embed. */
 import { make } from "../dom.ts";
-import { createDropZone, decodeUpload, type ReadText, type UploadedFile } from "./uploads.ts";
+import { decodeUpload } from "../input-bytes.ts";
+import { createDropZone, type ReadText, type UploadedFile } from "./uploads.ts";
 
 type Texts = { readonly [name: string]: string };
 

@@ -1,9 +1,10 @@
 /** Reads an uploaded file, unpacking it in the engine if necessary. */
 import { packedKind, SIGNATURE_BYTES } from "../../../../input/packed-signatures.ts";
 import { button, make } from "../dom.ts";
+import { decodeUpload } from "../input-bytes.ts";
 import type { Engine, UploadedText } from "../messages.ts";
 import { fetchResponse } from "../requests.ts";
-import { decodeUpload, type UploadedFile } from "./uploads.ts";
+import type { UploadedFile } from "./uploads.ts";
 
 /**
  * Reads a file. If it has several tables, the chosen one is appended to its name after "#", as on the command line.

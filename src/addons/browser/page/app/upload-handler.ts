@@ -3,6 +3,7 @@
 import { encodingWarnings } from "../../../../../models/data/table/invalid-bytes.ts";
 import { make } from "../dom.ts";
 import { type DraftSource, readDraft } from "../drafts.ts";
+import { decodeUpload } from "../input-bytes.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";
 import { checkScenario, fetchResponse } from "../requests.ts";
@@ -15,7 +16,7 @@ import { MissingFilesPrompt } from "./missing-files.ts";
 import { readUpload } from "./read-upload.ts";
 import { clearShareLink, type ScenarioStage } from "./scenario-stage.ts";
 import type { SplitView } from "./split-view.ts";
-import { decodeUpload, type UploadedFile } from "./uploads.ts";
+import type { UploadedFile } from "./uploads.ts";
 
 const SCENARIO_EXTENSION = /\.ya?ml$/i;
 

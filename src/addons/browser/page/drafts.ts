@@ -1,4 +1,5 @@
-/** The texts that the user has typed into a page's editor. They last as long as the browser's tab. */
+/** The texts that the user has typed into a page's editor, and into the form about a log. They last as long as the browser's tab. */
+import type { UploadedText } from "./messages.ts";
 
 /** What a text started from. */
 export interface DraftSource {
@@ -44,4 +45,18 @@ export function writeDraft(source: DraftSource, text: string | undefined): void 
 /** The source of the text that was typed last, if any. */
 export function latestDraftSource(): DraftSource | undefined {
   return drafts.at(-1);
+}
+
+type Fields = { readonly [name: string]: string | undefined };
+
+/** A log is too large to keep, so its name and length stand for it. */
+const keyOfLog = ({ name, text }: UploadedText): string => `${KEY} ${name} ${text.length}`;
+
+/** What was typed about a log, for when it is chosen again. */
+export function readFields(log: UploadedText): Fields | undefined {
+  return tryStorage((storage) => JSON.parse(storage.getItem(keyOfLog(log)) ?? "null")) ?? undefined;
+}
+
+export function writeFields(log: UploadedText, fields: Fields): void {
+  tryStorage((storage) => storage.setItem(keyOfLog(log), JSON.stringify(fields)));
 }

@@ -2,6 +2,7 @@
 
 import { formatCountOf } from "../../../../../models/base/number-format.ts";
 import { make } from "../dom.ts";
+import { readFields, writeFields } from "../drafts.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { EngineResponse, LogDescription, UploadedLog } from "../messages.ts";
 import { type AdviceFollowUp, AdviceSession } from "./advice-session.ts";
@@ -31,7 +32,7 @@ export function mountLogView(
   const presets = example?.presets ?? {};
   const summary = make("p", { role: "status", class: "log-gist" }, "Reading the log …");
   const errorLine = make("p", { role: "alert", class: "log-trouble" });
-  const { form, submit, deployment, advanced } = createForm(presets);
+  const { form, submit, deployment, advanced } = createForm(presets, readFields(log));
   const formatFields = new FieldSet(LOG_FORMAT_FIELDS, presets);
   const showErrors = (problems: readonly string[]): void => {
     errorLine.textContent = problems.map(optionsToFieldNames).join(" ");
@@ -77,11 +78,15 @@ export function mountLogView(
     });
   };
   formatFields.element.addEventListener("change", inspect);
-  form.addEventListener("input", () => advice.stop());
+  const typedValues = (): FormValues => ({ ...deployment.values, ...advanced.values });
+  form.addEventListener("input", () => {
+    advice.stop();
+    writeFields(log, typedValues());
+  });
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     const { unit } = formatFields.values;
-    advice.ask({ log: currentLog(), input: toAdviceOptions({ ...deployment.values, ...advanced.values }), unit });
+    advice.ask({ log: currentLog(), input: toAdviceOptions(typedValues()), unit });
   });
   const title = make("h2", {}, example?.title ?? log.name);
   container.replaceChildren(title, summary, questions, form, errorLine, parseDetails.element, advice.element);
@@ -94,9 +99,9 @@ export function mountLogView(
 }
 
 /** The deployment form, hidden until the log has been parsed. */
-function createForm(presets: FormValues) {
-  const deployment = new FieldSet(DEPLOYMENT_FIELDS, presets);
-  const advanced = new FieldSet(ADVANCED_FIELDS, presets);
+function createForm(presets: FormValues, values = presets) {
+  const deployment = new FieldSet(DEPLOYMENT_FIELDS, values);
+  const advanced = new FieldSet(ADVANCED_FIELDS, values);
   const submit = make("button", { type: "submit", class: "log-go" }, "Recommend a protocol");
   const hasPresets = Object.keys(presets).length > 0;
   const form = make(

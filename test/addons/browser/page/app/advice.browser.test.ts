@@ -1,5 +1,5 @@
 /** The standalone page's advice on a log, against that of `resonance advise`. */
-import { writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -95,6 +95,15 @@ describe.skipIf(chromiumPath === undefined)("advice in a page", { timeout: 600_0
     expect(cells.join()).toBe(plain);
   });
 
+  it("saves a log that is not UTF-8 with its own bytes", async () => {
+    const [, bytes] = FORMS.at(-1)!;
+    if (!existsSync(log) || !readFileSync(log).equals(bytes)) await askAbout(bytes);
+    await page.getByRole("button", { name: "Ask “what if?”" }).click();
+    const { path } = await save(page.getByText("Save rooms.csv"), join(folder, "saved"));
+    expect(readFileSync(path)).toEqual(bytes);
+    await page.getByRole("button", { name: "Close “What if?”" }).click();
+  });
+
   it("names its column and limit, is saved as shown, and goes when either changes", async () => {
     if (plain === undefined) await askAbout(FORMS[0][1]);
     const subject = () => page.textContent(".log-subject");
@@ -124,5 +133,19 @@ describe.skipIf(chromiumPath === undefined)("advice in a page", { timeout: 600_0
     await page.fill("[name=value]", "right");
     await page.press("[name=value]", "Tab");
     expect(await remains()).toBe(0);
+  });
+
+  it("has the typed fields again after a reload, for the same log only", async () => {
+    const alarmFor = async (lines: readonly string[]) => {
+      await page.reload();
+      writeFileSync(log, lines.join("\n"));
+      await page.setInputFiles("#log-file", log);
+      return page.inputValue("[name=alarm]");
+    };
+    await alarmFor(LINES);
+    await page.selectOption("[name=ask-value]", "left");
+    await page.click(".log-questions button");
+    await page.fill("[name=alarm]", "<19");
+    expect([await alarmFor(LINES), await alarmFor(LINES.slice(0, 30))]).toEqual(["<19", ""]);
   });
 });

@@ -23,35 +23,22 @@ export interface SummaryLayout {
 
 /**
  * Returns a summary in which each figure that differs from the baseline's has that figure, and their ratio. Shares get no ratio.
- * Each column keeps the baseline's unit.
- * @param baseline the unchanged scenario on the same seeds, with one setting for each protocol, and the columns of its summary
+ * The columns and their units stay those that `sweep` prints for the changed scenario.
+ * @param baseline the unchanged scenario on the same seeds, with one setting for each protocol
  */
 export function withChanges(
   table: Table,
-  { groups, columns: own }: SummaryLayout,
+  { groups, columns }: SummaryLayout,
   decision: Decision,
-  baseline: Pick<SummaryLayout, "columns"> & { readonly study: Study },
+  baseline: Study,
 ): Table {
   const { study, rule } = decision;
   const names = new ArmNames(study);
-  const columns = own.map((column): SummaryColumn => {
-    const { unit, perBase } = baseline.columns.find(({ metric }) => metric === column.metric) ?? column;
-    return { ...column, unit, perBase };
-  });
-  const inBaselineUnits = (row: Row): Row =>
-    row.isRatio
-      ? row
-      : {
-          ...row,
-          cells: row.cells.map((cell, i) =>
-            i < own.length ? scaled(cell, columns[i].perBase / own[i].perBase) : cell,
-          ),
-        };
   const unchanged: string[] = [];
   const objections: { readonly name: string; readonly clause: string }[] = [];
 
   const compareRow = (row: Row, arm: Arm | undefined): Row => {
-    const before = baseline.study.arms.find(({ protocol }) => protocol === arm?.protocol);
+    const before = baseline.arms.find(({ protocol }) => protocol === arm?.protocol);
     if (arm === undefined || before === undefined) return row;
     const name = names.protocol(arm.protocol);
     const differs = columns.map((column) => !column.isDetail && !hasSameValues(arm, before, column));
@@ -66,7 +53,7 @@ export function withChanges(
   };
   const compared = table.groups.map((group, at) => ({
     ...group,
-    rows: group.rows.map((row, i) => compareRow(inBaselineUnits(row), groups[at].rows.at(i)?.arm)),
+    rows: group.rows.map((row, i) => compareRow(row, groups[at].rows.at(i)?.arm)),
   }));
 
   const notes = [
@@ -78,7 +65,6 @@ export function withChanges(
   ];
   return {
     ...table,
-    columns: table.columns.map((head, i) => ({ ...head, unit: columns.at(i)?.unit ?? head.unit })),
     groups: compared,
     notes: [...notes, ...table.notes],
     briefNotes: [...notes, ...(table.briefNotes ?? [])],
@@ -95,12 +81,6 @@ export function showingChangedAlarms(study: Study, baseline: Study): Study {
   return isMeasuredIn(study.arms, ALARM_DELAY) && study.arms.some(isChanged)
     ? { ...study, show: [...(study.show ?? []), MISSED_ALARMS] }
     : study;
-}
-
-function scaled(cell: Cell, factor: number): Cell {
-  if (cell === null || typeof cell === "string") return cell;
-  const { value, low, high } = cell;
-  return { ...cell, value: value * factor, ...(low !== undefined && { low: low * factor, high: high! * factor }) };
 }
 
 const SIDES = ["the changed network", "the baseline"];

@@ -161,12 +161,7 @@ function summarise([own, baseline]: readonly Side[], seeds: number, recipeFor: R
   const answer = withAllDiagnostics(bareComparison(study, decision, comparison), study, decision, true);
   const summary = answer.tables.find(({ isSummary }) => isSummary);
   if (summary === undefined) throw new Refusal(study.failures.slice(0, 1));
-  const compared = before
-    ? withChanges(summary, layOutSummary(decision, comparison), decision, {
-        study: before,
-        columns: layOutSummary(concludeStudy(before), compareStudy(before)).columns,
-      })
-    : summary;
+  const compared = before ? withChanges(summary, layOutSummary(decision, comparison), decision, before) : summary;
   const { tables, footnote } = toShortForm({ ...answer, tables: [compared] });
   // A fault that the user has just injected weighs on the lifetime as if it recurred.
   const caveats = (answer.diagnostics ?? []).flatMap(({ code, text }) => (code === "faults-recur" ? text : []));

@@ -128,9 +128,9 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
       .toBe(digests.join("\n"));
     // Digests cover neither lifetimes nor texts.
     const saved = await expectFiguresOfCommand();
-    expect((await page.evaluate<RunResult>(`resonance.run(${JSON.stringify(saved)})`)).protocols).toEqual(
-      expected.protocols,
-    );
+    const inPage = (...args: unknown[]) => page.evaluate<RunResult>(`resonance.run(...${JSON.stringify(args)})`);
+    expect((await inPage(saved)).protocols).toEqual(expected.protocols);
+    expect(await inPage(scenario, { set })).toEqual(expected);
     await page.getByText("Undo all changes").click();
     expect(complaints).toEqual([]);
   });

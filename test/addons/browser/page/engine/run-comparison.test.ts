@@ -94,14 +94,16 @@ test("another battery changes the lifetime, and not the messages", async () => {
   expect(figures.transmissions).not.toHaveProperty("before");
 });
 
-test("a column keeps the baseline's unit, however far its figures move", async () => {
+test("a column has the unit of the changed scenario alone, and the former figure is converted to it", async () => {
   const unitsOf = ({ table }) => table.columns.map(({ unit }) => unit);
   const set = "radio.listening=always-on";
   const [before, alone, after] = [await lastUpdate([]), await lastUpdate([set]), await changedBy(set)];
   expect(unitsOf(alone)).not.toEqual(unitsOf(before));
-  expect(unitsOf(after)).toEqual(unitsOf(before));
-  const { value, before: former, ratio } = figuresOf(after, "deadband")["lifeDays.firstDead"];
-  expect(former).toEqual(figuresOf(before, "deadband")["lifeDays.firstDead"]);
+  expect(unitsOf(after)).toEqual(unitsOf(alone));
+  const { id } = after.table.columns.find(({ unit }, i) => unit !== unitsOf(before)[i]);
+  const { value, before: former, ratio } = figuresOf(after, "deadband")[id];
+  expect(value).toBe(figuresOf(alone, "deadband")[id].value);
+  expect(figuresOf(before, "deadband")[id].value / former.value).toBeCloseTo(1000);
   expect(value / former.value / ratio.value).toBeCloseTo(1, 1);
 });
 

@@ -21,6 +21,13 @@ function partOf(cell: Cell, suffix: string): CsvCell {
   return value && Number(value.toPrecision(DIGITS));
 }
 
+/** In a column with changes, a figure without one is its own former value. */
+function withFormerValues(cells: readonly Cell[]): readonly Cell[] {
+  const isFigure = (cell: Cell): cell is Measured => cell !== null && typeof cell !== "string";
+  if (!cells.some((cell) => isFigure(cell) && cell.before !== undefined)) return cells;
+  return cells.map((cell) => (isFigure(cell) ? { before: cell, ...cell } : cell));
+}
+
 /** Each column is followed by those of its interval and its former value, where a row has them. */
 export function tableCsv(table: Table): string {
   const { labelTitle, columns, groups } = withKeyColumns(table);
@@ -29,7 +36,7 @@ export function tableCsv(table: Table): string {
     Object.keys(PARTS)
       .map((suffix) => ({
         title: columnTitle(column) + suffix,
-        cells: rows.map(({ cells }) => partOf(cells[at] ?? null, suffix)),
+        cells: withFormerValues(rows.map(({ cells }) => cells[at] ?? null)).map((cell) => partOf(cell, suffix)),
       }))
       .filter(({ cells }, i) => i === 0 || cells.some((cell) => cell !== undefined)),
   );

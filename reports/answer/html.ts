@@ -18,9 +18,10 @@ import { describedRows, isPrecise, withKeyColumns } from "./short-form.ts";
 /** The top of a page: the main table, the conclusion and the method. */
 export function answerHtml({ tables, headline, method, warnings, validation }: Answer): Html {
   const [main] = orderedTables({ tables });
+  const hasWords = headline.length + warnings.length > 0 || method !== "" || validation !== undefined;
   return html`<section class="answer" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
 ${main === undefined ? "" : tableHtml(main)}
-<div class="verdict"><p class="headline">${keepUnitsTogether(headline.join(" "))}</p>
+<div class="verdict"${hasWords ? "" : html` hidden`}><p class="headline">${keepUnitsTogether(headline.join(" "))}</p>
 <p class="confidence">${keepUnitsTogether(method)}</p>${renderBulletList(warnings.map((warning) => `Warning: ${warning}`))}${validationHtml(validation)}</div>
 </section>`;
 }

@@ -55,7 +55,7 @@ header summary{padding:0}
 .verdict{padding:clamp(1.2rem,3vw,2.2rem);margin-top:2rem}
 .estimates .group th{font-weight:600}
 .estimates small{display:block;font-weight:400;color:var(--soft-ink)}
-.arms:not(:has(thead th:nth-child(11))) small{white-space:nowrap}
+.arms:not(:has(thead th:nth-child(11))) small:not(.change){white-space:nowrap}
 .estimates .change{color:var(--c0)}
 .before{color:var(--soft-ink)}
 [data-supported]{font-weight:600}

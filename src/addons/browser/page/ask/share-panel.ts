@@ -85,8 +85,10 @@ function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, i
   return createAnswer({
     title: state.adjustable.title,
     facts: [site],
-    tables: [{ ...table, notes: changes === "" ? [footnote] : [CHANGE_NOTE, footnote] }],
-    headline: [changes || "Baseline"],
+    // The change is read before the arrows that it explains.
+    tables: [
+      { ...table, caption: changes || "Baseline", notes: changes === "" ? [footnote] : [CHANGE_NOTE, footnote] },
+    ],
     method: describeOrigin(state),
     warnings,
     sections: [

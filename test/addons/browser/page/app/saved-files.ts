@@ -45,14 +45,9 @@ const numbersIn = (cells: readonly string[]) =>
     .replaceAll(/\[(\S+), \1\]/g, "")
     .match(/\d[\d,.]*\d|\d/g);
 
-/** The panel keeps the baseline's units, whose conversion run-comparison.test.ts checks. */
 function expectSameFigures([titles, ...shown]: TextTable, [printedTitles, ...printed]: TextTable): void {
-  const withoutUnit = (title: string) => title.replace(/ \([^()]*\)$/, "");
-  expect(titles.slice(1).map(withoutUnit)).toEqual(printedTitles.slice(1).map(withoutUnit));
-  const hasSameUnit = (_: string, i: number) => i === 0 || titles[i] === printedTitles[i];
-  expect(titles.filter(hasSameUnit).length).toBeGreaterThan(titles.length / 2);
-  const figuresOf = (row: readonly string[]) => numbersIn(row.filter(hasSameUnit));
-  expect(shown.map(figuresOf)).toEqual(printed.map(figuresOf));
+  expect(titles.slice(1)).toEqual(printedTitles.slice(1));
+  expect(shown.map(numbersIn)).toEqual(printed.map(numbersIn));
 }
 
 /** Each figure of a table is its CSV's, to the digits shown. */
@@ -81,6 +76,7 @@ export async function readReport(page: Page, path: string) {
   const report = await page.context().browser()!.newPage();
   await report.setContent(readFileSync(path, "utf8"));
   const read = { table: await readTable(report.locator("table")), text: await report.innerText("body") };
+  expect(await report.locator(".scroll").evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
   await report.close();
   return read;
 }

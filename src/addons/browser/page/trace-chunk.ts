@@ -44,7 +44,7 @@ export const ENERGY_COLUMNS = ["sleep", "cpu", "transmit", "receive", "idleListe
  */
 export const FRAME_COLUMNS = ["startUs", "airtimeUs", "from", "to", "bytes", "origin"] as const;
 /** Columns of `copies`, one row per frame that was repeated to reach sleeping receivers, in the order of their starts. */
-export const COPY_COLUMNS = ["startUs", "copies"] as const;
+export const COPY_COLUMNS = ["startUs", "copies", "from"] as const;
 /** Columns of `outcomes`, one row per frame and receiver. `what` is an index into {@link OUTCOME_KINDS}. */
 export const OUTCOME_COLUMNS = ["atUs", "receiver", "from", "what"] as const;
 /**

@@ -43,12 +43,13 @@ const PENDING = "being simulated …";
 const ROWS: readonly (readonly [name: string, format: (status: NodeStatus, node: SiteNode) => string])[] = [
   ["Last reading", ({ measured }) => formatTimedValue(measured)],
   ["Last reading at the sink", ({ estimate }) => formatTimedValue(estimate)],
-  ["Own frames, without ACKs and repeats", formatMessages],
+  ["Frames on air", (status) => formatFrames(status, status.onAir)],
+  ["Without ACKs and repeats", (status) => formatFrames(status, status.sent, status.lost)],
   ["Battery", formatBattery],
   ["Energy by state", (status) => (status.isSimulated ? formatEnergyBreakdown(status) : PENDING)],
 ];
 
-function formatMessages({ recordedFromUs, sent, lost }: NodeStatus): string {
+function formatFrames({ recordedFromUs }: NodeStatus, sent: number, lost = 0): string {
   if (recordedFromUs === undefined) return "not known";
   return `${count(sent)} ${formatSince(recordedFromUs)}${lost > 0 ? `, ${count(lost)} of them lost` : ""}`;
 }

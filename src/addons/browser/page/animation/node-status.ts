@@ -16,7 +16,9 @@ export interface NodeStatus {
   readonly countedFromUs: number;
   /** The same for frames, or later if earlier ones are not kept; `undefined` if the instant's frames are not kept. */
   readonly recordedFromUs: number | undefined;
-  /** Frames sent since then, and how many were lost. */
+  /** Its part of the counter's frames since then. */
+  readonly onAir: number;
+  /** Those without acknowledgements and repeated copies, and how many of them were lost. */
   readonly sent: number;
   readonly lost: number;
   /** Whether any of the counted time has been simulated. */
@@ -42,6 +44,7 @@ export function nodeStatusAt(recording: Recording, site: SiteLayout, node: numbe
     estimate: findLastEvent(recording, atUs, eventCode("delivered"), isDelivery),
     countedFromUs,
     recordedFromUs: recording.covers(atUs) ? recordedFromUs : undefined,
+    onAir: recording.sentBy(node, recordedFromUs, atUs),
     sent,
     lost,
     isSimulated: recording.untilUs > countedFromUs,

@@ -108,7 +108,12 @@ export class Recording {
     became: new Uint8Array(),
     /** Row of the sender's previous transmission. */
     previous: new Int32Array(),
-    /** All frames on air before it. */
+  });
+  /** All frames on air, also acknowledgements; a strobe's copies share a row. */
+  readonly #onAir = new ColumnTable({
+    atUs: new Float64Array(),
+    from: new Int32Array(),
+    /** The frames of the whole run before it. */
     sentBefore: new Float64Array(),
   });
   readonly losses = new ColumnTable({
@@ -211,8 +216,20 @@ export class Recording {
     const { fromUs, untilUs } = this.window;
     if (atUs === this.warmupUs) return this.#sentInWarmup;
     if (atUs < fromUs || atUs > untilUs) return Math.round(this.snapshots.interpolate(atUs, ({ sent }) => sent) ?? 0);
-    const next = this.frames.before(atUs);
-    return next < this.frames.length ? this.frames.columns.sentBefore[next] : this.#sentByWindowEnd;
+    return this.#sentBefore(this.#onAir.before(atUs));
+  }
+
+  /** One node's part of those frames, between two recorded instants. */
+  sentBy(node: number, fromUs: number, untilUs: number): number {
+    const onAir = this.#onAir;
+    let sent = 0;
+    for (let row = onAir.before(fromUs), end = onAir.before(untilUs); row < end; row++)
+      if (onAir.columns.from[row] === node) sent += this.#sentBefore(row + 1) - this.#sentBefore(row);
+    return sent;
+  }
+
+  #sentBefore(row: number): number {
+    return row < this.#onAir.length ? this.#onAir.columns.sentBefore[row] : this.#sentByWindowEnd;
   }
 
   /** Cumulative number of tokens at an instant. */
@@ -239,20 +256,28 @@ export class Recording {
     let nextCopy = 0;
     const countCopiesBefore = (atUs: number): void => {
       for (; copies[nextCopy] < atUs; nextCopy += COPY_COLUMNS.length)
-        this.#countSent(copies[nextCopy], copies[nextCopy + 1]);
+        this.#countSent(copies[nextCopy], copies[nextCopy + 2], copies[nextCopy + 1], isRecorded);
     };
     for (let i = 0; i < frames.length; i += FRAME_COLUMNS.length) {
       for (; isRecorded && next < outcomes.length && outcomes[next] <= frames[i]; next += OUTCOME_COLUMNS.length)
         this.#addOutcome(outcomes, next);
       countCopiesBefore(frames[i]);
       if (!this.#isAcknowledgement(frames, i) && isRecorded) this.#addFrame(frames, i);
-      this.#countSent(frames[i], 1);
+      this.#countSent(frames[i], frames[i + 2], 1, isRecorded);
     }
     countCopiesBefore(Infinity);
     for (; isRecorded && next < outcomes.length; next += OUTCOME_COLUMNS.length) this.#addOutcome(outcomes, next);
   }
 
-  #countSent(startUs: number, frames: number): void {
+  #countSent(startUs: number, from: number, frames: number, isRecorded: boolean): void {
+    if (isRecorded) {
+      const row = this.#onAir.add();
+      const { columns } = this.#onAir;
+      // A strobe that outlasts its chunk is reported after frames that began later.
+      columns.atUs[row] = Math.max(startUs, columns.atUs[row - 1] ?? 0);
+      columns.from[row] = from;
+      columns.sentBefore[row] = this.#sent;
+    }
     this.#sent += frames;
     if (startUs < this.warmupUs) this.#sentInWarmup += frames;
   }
@@ -284,7 +309,6 @@ export class Recording {
     if (this.hasReading(row)) this.has.readings = true;
     else this.has.others = true;
     columns.became[row] = OUTCOME_UNKNOWN;
-    columns.sentBefore[row] = this.#sent;
     columns.previous[row] = this.#lastFrame[from];
     this.#lastFrame[from] = row;
   }

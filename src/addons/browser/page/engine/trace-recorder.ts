@@ -101,8 +101,8 @@ export class TraceRecorder implements Observer {
     this.#frames.push(startUs, airtimeUs, node, to, sent, this.#origins.findOrigin(to, bytes.length === 0));
   }
 
-  copiesOnAir(_node: number, startUs: number, copies: number): void {
-    this.#copies.push([startUs, copies]);
+  copiesOnAir(node: number, startUs: number, copies: number): void {
+    this.#copies.push([startUs, copies, node]);
   }
 
   frameOutcome(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {

@@ -120,21 +120,19 @@ describe("with a warm-up", () => {
     expect(countsAt(record(0), site.durationUs).energyJ! / metrics.energyJ).toBeGreaterThan(1.2);
   });
 
-  it.each([100e6, 181.5e6, 400.7e6, 600e6])(
-    "the inspected nodes add up to the drawn frames and the energy at %i µs",
-    (atUs) => {
-      const recording = record(site.warmupUs);
-      const statuses = site.nodes.map((_, node) => nodeStatusAt(recording, site, node, atUs));
-      const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
-      const onBatteries = statuses.filter((_, node) => !site.nodes[node].isOnMains);
-      const { energyJ } = countsAt(recording, atUs);
-      const { frames } = recording;
-      expect(sum(statuses.map((one) => one.sent))).toBe(
-        frames.before(atUs) - frames.before(recording.countedFromUs(atUs)),
-      );
-      expect(sum(onBatteries.flatMap((one) => one.energyJ)) / energyJ!).toBeCloseTo(1, 3);
-    },
-  );
+  it.each([100e6, 181.5e6, 400.7e6, 600e6])("the inspected nodes add up to the counters at %i µs", (atUs) => {
+    const recording = record(site.warmupUs);
+    const statuses = site.nodes.map((_, node) => nodeStatusAt(recording, site, node, atUs));
+    const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+    const onBatteries = statuses.filter((_, node) => !site.nodes[node].isOnMains);
+    const { sent, energyJ } = countsAt(recording, atUs);
+    expect(sum(statuses.map((one) => one.onAir))).toBe(sent);
+    const { frames } = recording;
+    expect(sum(statuses.map((one) => one.sent))).toBe(
+      frames.before(atUs) - frames.before(recording.countedFromUs(atUs)),
+    );
+    expect(sum(onBatteries.flatMap((one) => one.energyJ)) / energyJ!).toBeCloseTo(1, 3);
+  });
 });
 
 describe("the trace for the animation", () => {
@@ -151,6 +149,8 @@ describe("the trace for the animation", () => {
     for (const reel of reels) recording.add(reel);
     const { framesOnAir } = runShipped("threshold-by-topology", set).protocols.resonance.metrics;
     expect(countsAt(recording, site.durationUs).sent).toBe(framesOnAir);
+    const byNode = site.nodes.map((_, node) => nodeStatusAt(recording, site, node, site.durationUs).onAir);
+    expect(byNode.reduce((sum, frames) => sum + frames)).toBe(framesOnAir);
     expect(framesOnAir).toBeGreaterThan(frames.filter(({ startUs }) => startUs >= site.warmupUs).length);
   });
 

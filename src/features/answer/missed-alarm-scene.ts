@@ -7,14 +7,14 @@ import { bestSettingOverrides } from "./best-settings.ts";
 /**
  * Finds the first seed on which a protocol missed alarms, paired with another protocol that missed fewer, if any.
  * @param all best first
- * @param overridesOf gives the written scenario the settings of some rows
+ * @param settingsOf gives the overrides that turn the written scenario into that of some rows, and the name of their cell
  * @returns `undefined` if it missed none
  */
 export function findMissedAlarmScene(
   summary: ArmSummary,
   all: readonly ArmSummary[],
   seeds: readonly string[],
-  overridesOf = bestSettingOverrides,
+  settingsOf = (rows: readonly ArmSummary[]): Pick<PageScene, "set" | "cell"> => ({ set: bestSettingOverrides(rows) }),
 ): PageScene | undefined {
   const seedIndex = summary.arm.worlds.findIndex((_, i) => missedAlarms(summary, i) > 0);
   if (seedIndex < 0) return undefined;
@@ -25,8 +25,7 @@ export function findMissedAlarmScene(
   const comparison = better.find(({ arm }) => JSON.stringify(arm.circumstances) === factorKey) ?? better[0];
   const shown = comparison === undefined ? [summary] : [summary, comparison];
   const protocols = shown.map(({ arm }) => arm.protocol);
-  const cell = bestSettingOverrides(shown).join(", ");
-  return { arm: summary.arm.id, seed: seeds[seedIndex], set: overridesOf(shown), protocols, ...(cell && { cell }) };
+  return { arm: summary.arm.id, seed: seeds[seedIndex], protocols, ...settingsOf(shown) };
 }
 
 /** 0 for a seed that was not simulated. */

@@ -19,9 +19,10 @@ import type { FileReference } from "../../scenario/file-references.ts";
 import { ScenarioLoader } from "../../scenario/load.ts";
 import { sectionOf } from "../../scenario/shape.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
-import { type Arm, parametersOf, type Study } from "../../study/study.ts";
+import { type Arm, ownSettings, type Study } from "../../study/study.ts";
 import { pickAnimatedProtocols } from "../../views/charts/animated-protocols.ts";
 import type { ArmSummary } from "../../views/protocols/arm-summary.ts";
+import { SettingNames } from "../../views/study/setting-names.ts";
 import type { StudyView } from "../../views/study/view.ts";
 import { chosenRunOverrides, findMissedAlarmScene } from "../answer/index.ts";
 import { loadCopies, loadCurrentRuns, loadStoredSettings } from "../stored-sweep/index.ts";
@@ -50,8 +51,6 @@ export async function studyPageScenario(
   const inSweep = (cellSet: readonly string[]) => [...cellSet, ...sharedWarmup(study, text, file, cellSet)];
   const arms = animation?.arms ?? chosen.map(({ arm }) => arm);
   const best = sites.flatMap((site) => site.best);
-  const isOneOfSeveral = study.arms.some((arm) => Object.keys(parametersOf(arm)).length > 0);
-  const cell = (animation ? [animation.factors, animation.settings] : set).filter(Boolean).join(", ");
   const vectors = tryRead(() => readFileSync(join(folder, VECTORS_FILE), "utf8"));
   const stored = copies ?? (vectors === undefined ? undefined : await loadCopies(folder));
   const written: PageSettings = {
@@ -69,6 +68,10 @@ export async function studyPageScenario(
   // What another version left out may have another meaning today, or be asked for.
   const { overridesOf, ...scenario } =
     study.version === VERSION || arms.length === 0 ? written : await asStored(folder, study, written, arms, best);
+  const sceneSettings = (rows: readonly ArmSummary[]) => {
+    const shown = rows.map(({ arm }) => arm);
+    return { set: overridesOf(rows), ...nameCell(study, shown) };
+  };
   return {
     ...scenario,
     vectors,
@@ -80,10 +83,16 @@ export async function studyPageScenario(
       return copies || parseModelReference(content ?? "") ? content : undefined;
     },
     protocols: animation?.animated ?? pickAnimatedProtocols(chosen),
-    sweep: { seeds: study.seeds.length, ...(isOneOfSeveral && { cell }) },
+    sweep: { seeds: study.seeds.length, ...nameCell(study, arms) },
     runs: await loadCurrentRuns(folder, study, arms, study.seeds.slice(0, WHAT_IF_SEEDS_MAX)),
-    scenes: best.flatMap((summary) => findMissedAlarmScene(summary, best, study.seeds, overridesOf) ?? []),
+    scenes: best.flatMap((summary) => findMissedAlarmScene(summary, best, study.seeds, sceneSettings) ?? []),
   };
+}
+
+/** The swept values of some arms, in the words of the page's tables; nothing if they have none. */
+function nameCell(study: Study, arms: readonly Arm[]): { readonly cell?: string } {
+  const values = arms.flatMap((arm) => Object.entries({ ...arm.circumstances, ...ownSettings(arm) }));
+  return values.length === 0 ? {} : { cell: new SettingNames(study).list(Object.fromEntries(values)) };
 }
 
 /** The override for a cell that would derive another warm-up on its own than the one that all cells of its sweep took. */

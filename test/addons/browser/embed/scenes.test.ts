@@ -68,4 +68,6 @@ it.each([
     runs.add(`${digest} ${samples}`);
   }
   expect(runs.size).toBe(sites);
+  // One cell has one name, whichever button opens it.
+  expect(scenes.map(({ cell }) => cell)).toContain(own.cell);
 });

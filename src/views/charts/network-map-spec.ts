@@ -194,9 +194,10 @@ function tooltipFields({ shade }: MapData) {
     { field: "energyJ", type: "quantitative", format: ".4~r", title: "energy, J" },
     { field: "missed", type: "quantitative", format: ",", title: "events missed" },
   ];
-  if (shade === undefined || shade.column === "energyJ") return fields;
-  const format = shade.isShare ? ".4~%" : ".4~r";
-  return [...fields, { field: "shade", type: "quantitative", format, title: shade.title }];
+  if (shade !== undefined && shade.column !== "energyJ")
+    fields.push({ field: "shade", type: "quantitative", format: shade.isShare ? ".4~%" : ".4~r", title: shade.title });
+  // A figure that a node lacks would be printed as "null".
+  return fields.map((entry) => (entry.type === "quantitative" ? { ...entry, filter: { valid: true } } : entry));
 }
 
 function boundingBox(nodes: readonly Pick<MapNode, "x" | "y">[]) {

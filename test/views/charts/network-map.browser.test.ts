@@ -43,6 +43,7 @@ it.skipIf(chromiumPath === undefined)(
       await expect
         .poll(() => number.hover().then(() => page.locator(".tip:visible").allTextContents()))
         .toEqual([expect.stringContaining("node-")]);
+      expect(await page.textContent(".tip")).not.toMatch(/null|NaN|undefined/);
     }
   },
 );

@@ -93,8 +93,8 @@ export class SplitView {
   /** Adds buttons that open the panes, for pages without their own. */
   addOpenButtons(): void {
     if (this.#container.querySelector(".live-choices") !== null) return;
-    // A pane is still empty when scrolled to, so reserve room for it.
-    this.#container.style.minHeight = "100vh";
+    // A pane is still empty when scrolled to, so reserve room for it below the buttons.
+    this.#grid.style.minHeight = "100vh";
     const buttons = Object.entries(OPEN_LABELS).map(([pane, label]) => button(label, () => this.show(pane as PaneId)));
     this.#container.prepend(make("p", { class: "live-choices" }, ...buttons));
   }
@@ -142,7 +142,6 @@ export class SplitView {
     this.#resizeObserver.disconnect();
     this.#animation?.();
     this.#whatIf?.();
-    this.#container.style.minHeight = "";
     this.#container.replaceChildren();
   }
 
@@ -227,7 +226,7 @@ export class SplitView {
 }
 
 const STYLE = `
-.live-parts{display:grid;gap:1.5rem;margin-top:1.5rem}
+.live-parts{display:grid;align-content:start;gap:1.5rem;margin-top:1.5rem}
 .live-parts>section{min-width:0}
 .live-head{display:flex;gap:.5rem;align-items:center}
 .live-head h3{font-size:1.15rem;margin:0 auto 0 0;outline:0}

@@ -225,11 +225,11 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
       page.setInputFiles("#log-file", { name, mimeType: "", buffer: Buffer.from(bytes) });
     await chooseFile(
       "logs.zip",
-      archive({ "attic.csv": LOG, "cellar.csv.gz": gzip(Buffer.from(LOG.replace("15", "14"))) }),
+      archive({ "attic.csv": LOG, "cellar.csv.gz": gzip(Buffer.from(LOG.replaceAll(",15", ",20"))) }),
     );
     await page.click("text=cellar.csv.gz");
     await expect.poll(() => page.textContent(".log-gist"), LONG_WAIT).toContain("120 readings");
-    expect(await page.textContent(".log-gist")).toContain("from 14 to 21");
+    expect(await page.textContent(".log-gist")).toContain("from 20 to 21");
     expect(await page.textContent(".log-shown h2")).toBe("logs.zip#cellar.csv.gz");
     const values = Array.from({ length: 50 }, (_, i) => 20 + (i % 5));
     const time = values.map((_, i) => new Date(Date.UTC(2024, 2, 4) + i * 60_000));

@@ -20,7 +20,8 @@ export const LINES = [
   "inspect ./log.csv",
   "init ./log.csv --out ./drafted.yaml",
   "new protocol ./my-protocol",
-  "validate ./a.yaml",
+  // With a sweep, the keys would depend on whether a busy machine can time it.
+  "validate ./a.yaml --set sweep=null",
   "run ./a.yaml --out ./run --trace --save-at 30s",
   "resume ./run",
   "replay ./run --verify",

@@ -24,7 +24,7 @@ import type { SummaryLayout } from "../../views/summary/changes.ts";
 import { chooseColumns, leadingMetrics, workloadMetrics } from "../../views/summary/columns.ts";
 import { crossTables } from "../../views/summary/cross-tables.ts";
 import { effectLines, findEffects } from "../../views/summary/effect-text.ts";
-import { encoderNotes } from "../../views/summary/encoder-notes.ts";
+import { rotationNotes, trainingNotes } from "../../views/summary/encoder-notes.ts";
 import { equalRowNotes, findIdleAxes, idleAxisNotes } from "../../views/summary/equal-rows.ts";
 import { partsTables } from "../../views/summary/parts-table.ts";
 import { listEntries, listGrid, orderedAxes, type SummaryRow } from "../../views/summary/rows.ts";
@@ -66,6 +66,9 @@ export function withSummary(
   const filled = fillTable(decision, groups, columns, versus);
   const parts = partsTables(decision, groups, columns, versus !== undefined);
   const idleAxes = findIdleAxes(study);
+  // Beside a comparison of lifetimes, the short form's one sentence on the models is that on real nodes.
+  const [briefRotation, fullRotation] =
+    versus && !study.hasTexts ? [[], rotationNotes(study)] : [rotationNotes(study), []];
   const briefNotes = [
     ...idleAxisNotes(study, idleAxes),
     ...(isAsked || hasRivals(decision) || idleAxes.length === orderedAxes(study).length
@@ -77,7 +80,8 @@ export function withSummary(
     // Without pairs, no comparison follows the table.
     ...(versus ? [] : scanningLines(compared?.scanning, new ArmNames(study))),
     ...baselineNotes(arms),
-    ...encoderNotes(study),
+    ...briefRotation,
+    ...trainingNotes(study),
     ...lifeNotes(study, [...new Set(arms)]),
     ...searchNotes(study).slice(0, 1),
     ...editedRowNotes(study),
@@ -87,7 +91,13 @@ export function withSummary(
   const ranges = isAsked ? rangeNotes(decision) : [];
   const summary: Table = {
     ...{ id: "best", isSummary: true, caption: "", ...filled },
-    notes: [...briefNotes, ...ranges, ...methodNotes(decision, filled), ...objectionNotes(filled.groups)],
+    notes: [
+      ...briefNotes,
+      ...fullRotation,
+      ...ranges,
+      ...methodNotes(decision, filled),
+      ...objectionNotes(filled.groups),
+    ],
     briefNotes: [...briefNotes, ...ranges.slice(0, RANGE_NOTES_MAX), ...limitNotes(decision)],
   };
   const workload = workloadMetrics(study, comparison.columns);

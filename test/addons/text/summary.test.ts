@@ -7,7 +7,7 @@ import { run } from "../../../src/run/run.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { leadingMetrics } from "../../../src/views/summary/columns.ts";
-import { encoderNotes } from "../../../src/views/summary/encoder-notes.ts";
+import { rotationNotes } from "../../../src/views/summary/encoder-notes.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const SCENARIO = `nodes: { count: 1, gateways: 1, bootSpread: 0 s, clockDrift: 0 ppm, samplingPhase: aligned }
@@ -64,9 +64,9 @@ it("measures texts in a terminal's columns", () => {
 it("has a footnote where the spaces are rotations of one model", () => {
   const aligned = ["encoder={ kind: letter-grams, dimensions: 16 }", "protocols.vectors.alignment={ preloaded: true }"];
   const [plain, rotated] = [[], aligned].map((set) => simulate("idle open", set));
-  expect(encoderNotes(runAsStudy(plain))).toEqual([]);
+  expect(rotationNotes(runAsStudy(plain))).toEqual([]);
   const { briefNotes } = runAnswer(rotated).tables.find(({ isSummary }) => isSummary)!;
-  expect(briefNotes).toContain(encoderNotes(runAsStudy(rotated))[0]);
+  expect(briefNotes).toContain(rotationNotes(runAsStudy(rotated))[0]);
 });
 
 it("gives the energies of the states that it shows one unit", () => {

@@ -234,13 +234,16 @@ describe("a sentence", () => {
       expect(figuresIn(lineAfterTie())).toEqual([3, 6, 8]);
     });
 
-    it("names the cause of their gain", () => {
-      const currentsA = { traffic: 1 };
-      const plain = { rival: { footing: { currentsA: { traffic: 3 } } }, isByFilter: true };
-      const extraEnergy = [{ cause: "traffic", currentA: 2 }];
-      expect(lineAfterTie({ rival: { footing: { currentsA } } }, { ...plain, extraEnergy })).toMatch(
-        /^Both .*fewer messages/u,
-      );
+    it("names the cause of their gain, unless that is their equal filters", () => {
+      const lineWith = (cause) => {
+        const drawing = (currentA) => ({ rival: { footing: { currentsA: { [cause]: currentA } } } });
+        return lineAfterTie(drawing(1), { ...drawing(3), isByFilter: true, extraEnergy: [{ cause, currentA: 2 }] });
+      };
+      expect(lineWith("traffic")).toMatch(/^Both /u);
+      expect(["traffic", "idleListening"].map((cause) => /^Both .*chiefly/u.test(lineWith(cause)))).toEqual([
+        false,
+        true,
+      ]);
     });
 
     it("quotes a range where the two filters' figures differ", () => {

@@ -115,13 +115,13 @@ describe("a log of messages", () => {
     expect(detect(text, { value, node: "none", event: "none" }).texts.length).toBe(3);
   });
 
-  it("is sorted if it was joined from two files, unlike readings", () => {
+  it("is sorted if it was joined from two files, as readings are", () => {
     const joined = (cell: string) =>
       logOf(`2026-03-%d 07:%m:00,${cell}`, "time,a") + logOf(`2026-03-%d 06:%m:00,${cell}`);
     const log = detect(joined("%t"));
     expect([log.recordings.sortedCount, log.recordings.outOfOrder.count, spanS(log)]).toEqual([24, 0, DAY_S + 4260]);
     expect(String(log.recordings.backwardSteps)).toBe("line 14");
-    expect(detectLog(toLogText(joined("2%n.5")), "a.log").recordings.sortedCount).toBe(0);
+    expect(detectLog(toLogText(joined("2%n.5")), "a.log").recordings.sortedCount).toBe(24);
   });
 
   it.each([

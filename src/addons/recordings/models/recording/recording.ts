@@ -42,8 +42,9 @@ const CALENDAR_RESOLUTIONS_US = [86_400e6, 60e6, ...RESOLUTIONS_US];
 
 /**
  * Splits rows by node, oldest first, and makes times strictly increasing. Duplicates are spread over the timestamp resolution (1 s if none
- * has a fraction). Rows in no order are sorted. Otherwise a late sample is placed 1 µs after its predecessor, which keeps file order and
- * every sample. Elapsed time continues across resets, and so does that of log lines without a date, which are never sorted.
+ * has a fraction). Rows in no order are sorted, and so are misplaced blocks. Otherwise a late sample is placed 1 µs after its predecessor,
+ * which keeps file order and every sample.
+ * Elapsed time continues across resets, and so does that of log lines without a date, which are never sorted.
  * Dated messages continue likewise where sorting would interleave their boots, and rows of a clock that fell back by years keep their places.
  * @throws SettingError if all timestamps are equal, or most steps go backwards (newest row first)
  */
@@ -66,8 +67,9 @@ export function toRecordings(rows: Rows, fileName: string, format?: TimeSettings
     ...resetLines,
     ...parts.flatMap(({ timesUs, lines }) => join(timesUs).map((row) => lines[row])),
   ]);
-  // Overlapping exports may have been joined in any order.
-  const isMisjoined = (timesUs: Float64Array) => rows.repeated.count > 0 && timesUs.some((us) => us < timesUs[0]);
+  // Exports may have been joined in any order, whether they overlap or not.
+  const isMisjoined = (timesUs: Float64Array) =>
+    (rows.repeated.count > 0 && timesUs.some((us) => us < timesUs[0])) || hasMisplacedBlocks(timesUs);
   // Logs of messages are often joined, and their late lines would make a burst that never happened.
   const maxSetbacks = rows.areMessages ? 0 : MAX_SETBACKS;
   const unordered = areUndatedLines
@@ -128,9 +130,39 @@ function isUnordered(timesUs: Float64Array, maxSetbacks: number): boolean {
   return backwards > maxSetbacks && late > EXCEPTION_SHARE * timesUs.length && forwards > EXCEPTION_SHARE * backwards;
 }
 
-/** Sorts in place; equal times keep their order. */
+/**
+ * Whether late rows are blocks that fit before or between the others. After a clock is set back, they would instead mix with earlier rows,
+ * or lie farther from them than they last.
+ */
+function hasMisplacedBlocks(timesUs: Float64Array): boolean {
+  let backwards = 0;
+  let lateUs = 0;
+  let newestUs = timesUs[0];
+  for (let k = 1; k < timesUs.length; k++) {
+    if (timesUs[k] < timesUs[k - 1]) backwards++;
+    else if (timesUs[k] < newestUs) lateUs += timesUs[k] - timesUs[k - 1];
+    newestUs = Math.max(newestUs, timesUs[k]);
+  }
+  if (lateUs === 0) return false;
+  const order = rowsByTime(timesUs);
+  let seams = 0;
+  for (let at = 1; at < order.length; at++) {
+    if (order[at] === order[at - 1] + 1) continue;
+    if (timesUs[order[at]] - timesUs[order[at - 1]] >= lateUs) return false;
+    seams++;
+  }
+  // Moving a block makes a seam at each of its ends, and one where it was.
+  return seams <= 3 * backwards;
+}
+
+/** Equal times keep their order. */
+function rowsByTime(timesUs: Float64Array): Uint32Array {
+  return Uint32Array.from(timesUs.keys()).sort((a, b) => timesUs[a] - timesUs[b] || a - b);
+}
+
+/** Sorts in place. */
 function sortByTime({ timesUs, values, lines }: Recording): void {
-  const order = Uint32Array.from(timesUs.keys()).sort((a, b) => timesUs[a] - timesUs[b] || a - b);
+  const order = rowsByTime(timesUs);
   for (const column of [timesUs, values, lines]) column.set(Float64Array.from(order, (row) => column[row]));
 }
 

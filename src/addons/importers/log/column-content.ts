@@ -3,7 +3,7 @@
 import { countsRows, isNodeHeading } from "../../../../models/data/table/node-column.ts";
 import { isGap, unitInName } from "../../../../models/data/table/number.ts";
 import { type Column, cellKind } from "../../../input/log/column.ts";
-import { medianStep } from "../../../input/log/time-column.ts";
+import { isNamelessIndex, medianStep } from "../../../input/log/time-column.ts";
 
 /** Words for 0 and 1. */
 const STATE_WORDS = [
@@ -36,8 +36,10 @@ export function holdsReadings(column: Column): boolean {
   return kinds.filter((kind) => kind === "number").length * 2 > kinds.length || findBinaryStates(column) !== undefined;
 }
 
-/** Whether a column holds a further time, or numbers the rows from 0 or 1. */
-export function isTimeOrRowNumber({ kind, cells }: Column): boolean {
+/** Whether a column holds a further time, or numbers the rows: from 0 or 1, or from anywhere if it is the first and has no heading. */
+export function isTimeOrRowNumber(column: Column): boolean {
+  const { kind, cells, index } = column;
+  if (index === 0 && isNamelessIndex(column)) return true;
   return kind === "date" || kind === "clock" || (Number(cells[0]) <= 1 && countsRows(cells));
 }
 

@@ -137,11 +137,11 @@ function findLeadingTime({ names, columns: [first] }: Table): Column | undefined
 }
 
 /** The error for a table whose rows have more cells than its header. */
-export function tooManyCellsError({ first }: Table, fileName: string): LogError {
+export function tooManyCellsError({ first, nameCount }: Table, fileName: string): LogError {
   return new LogError({
     path: "file",
-    cause: `Rows of ${fileName} have more cells (${first.length}) than column names (${quotedCells(first)}), so commas seem to be decimal separators too`,
-    cure: "Save it with semicolons between the columns, or with decimal points",
+    cause: `Rows of ${fileName} have more cells (${first.length}) than column names (${nameCount}), so a name is missing, or commas are decimal separators too`,
+    cure: "Give each column a name. If numbers have decimal commas, save it with semicolons between the columns, or with decimal points",
   });
 }
 

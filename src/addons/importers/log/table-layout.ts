@@ -11,6 +11,7 @@ import {
   markReceiverFields,
   SEPARATORS,
   type SeparatorName,
+  TIME_HEADING,
 } from "../../recordings/models/api.ts";
 
 export interface Table {
@@ -192,7 +193,6 @@ function findHeader(preamble: readonly Row[], kinds: readonly CellKind[]): Heade
   return { names: undefined, units: [], top: firstDataRow };
 }
 
-const TIME_HEADING = /^#?\s*(?:date|time|date.?time|timestamp|datum|zeit)(?:\s*[([].*|_[mu]?s)?$/i;
 /** Not a spreadsheet's error, such as #REF! or #NAME?. */
 const WORD = /^[^\p{L}\d]*\p{L}[^!?]*$/u;
 

@@ -30,6 +30,7 @@ export {
   columnNames,
   distinctNames,
   markReceiverFields,
+  TIME_HEADING,
 } from "./table/columns.ts";
 export { defaultFormat, readTextPrefix } from "./table/default-format.ts";
 export { isLineFormat, SEPARATORS, type SeparatorName, type TableFormat } from "./table/format.ts";

@@ -180,3 +180,33 @@ describe("the questions", () => {
     }
   });
 });
+
+describe("row numbers without a heading, as R writes them", () => {
+  const values = wave(60, 25);
+  const tableOf = (from, headings, cellsOf) =>
+    [headings, ...values.map((value, i) => `"${from + i}",${cellsOf(value, i)}`)].join("\n");
+  const hints = { value: "temp", node: "none" };
+
+  it.each([1, 2, 140, 99_990])("shift no heading if they start at %i", (from) => {
+    const log = understood(
+      tableOf(from, "date,temp,open", (value, i) => `"${minute(i)}",${value},${i % 2}`),
+      hints,
+    );
+    expect([log.rows, log.min, log.max]).toEqual([60, Math.min(...values), Math.max(...values)]);
+  });
+
+  it("are not offered as readings", () => {
+    const log = tableOf(140, "date,temp,open", (value, i) => `${minute(i)},${value},${i % 2}`);
+    expect(choicesOf(log).value).toEqual(["temp", "open", "all"]);
+  });
+
+  it("hide no decimal comma", () => {
+    const log = tableOf(140, "time,local,temp", (value, i) => `${minute(i)},${value.toFixed(1).replace(".", ",")}`);
+    expect(choicesOf(log, hints).decimal).toEqual(["comma", "point"]);
+  });
+
+  it("are refused for a missing name if nothing shows which one it is", () => {
+    const log = tableOf(140, "id,date,temp", (value, i) => `${minute(i)},${value},${i % 2}`);
+    expect(() => understood(log, hints)).toThrow(/cells \(4\) than column names \(3\).*a name is missing/);
+  });
+});

@@ -1,6 +1,7 @@
 /** Looks up table columns by name. */
 
 import { SettingError } from "../../../../../models/base/setting-error.ts";
+import { splitDate } from "../../../../../models/data/table/calendar.ts";
 import { RECEPTION_PATH, unfoldedNames } from "../../../../../models/data/table/json-batches.ts";
 import { didYouMean, quoted, quotedList, splitNames } from "../../../../../models/data/table/name-text.ts";
 
@@ -46,11 +47,20 @@ export interface ColumnLayout {
  */
 export function columnNames(header: readonly string[], first: readonly string[] = []): readonly string[] {
   const isShort = first.length === header.length + 1 && first.at(-1)!.trim() !== "";
-  const skipped = !isShort ? undefined : first[0].trim() === "1" ? 0 : /^\d{1,2}:\d/.test(first[1]) ? 1 : undefined;
+  const skipped = !isShort ? undefined : hasRowNumber(header, first) ? 0 : /^\d{1,2}:\d/.test(first[1]) ? 1 : undefined;
   const aligned = skipped === undefined ? header : [...header.slice(0, skipped), "", ...header.slice(skipped)];
   return Array.from({ length: Math.max(aligned.length, first.length) }, (_, at) => {
     return (aligned[at] ?? "").trim().replace(/^#\s*(?=\S)/, "") || `column ${at + 1}`;
   });
+}
+
+export const TIME_HEADING = /^#?\s*(?:date|time|date.?time|timestamp|datum|zeit)(?:\s*[([].*|_[mu]?s)?$/i;
+
+/** An excerpt of a table starts at any row. Its numbers show by pushing the date from under its heading. */
+function hasRowNumber(header: readonly string[], [number, next = ""]: readonly string[]): boolean {
+  if (number.trim() === "1") return true;
+  const timeAt = header.slice(0, 2).findLastIndex((name) => TIME_HEADING.test(name.trim()));
+  return timeAt === 0 && /^\d{1,7}$/.test(number.trim()) && splitDate(next.trim()) !== undefined;
 }
 
 const RECEIVER_NAME =

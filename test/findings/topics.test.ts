@@ -16,7 +16,7 @@ describe("the short pages", () => {
     );
   });
 
-  const { accelerator, anchors, claims, "bank-queries": bank } = results;
+  const { accelerator, anchors, claims, coupling, "bank-queries": bank } = results;
   const [third] = results["hapt-3"].groups;
   const tooLarge = { ...accelerator.points.at(-1)!, processor: "tcn-cutie", modelBytes: 170_000 };
   const CONTRADICTIONS: { readonly [study: string]: object } = {
@@ -24,6 +24,7 @@ describe("the short pages", () => {
     "hapt-3": { ...results["hapt-3"], groups: [{ ...third, leaders: ["resonance"] }] },
     "bank-queries": { ...bank, logs: bank.logs.map((log) => ({ ...log, ieee802154: log.lora })) },
     anchors: { ...anchors, vectors: anchors.recordings },
+    coupling: { ...coupling, points: coupling.points.map((point) => ({ ...point, jitterUs: 50 })) },
     claims: claims.map((claim) => ({ ...claim, verdict: "holds" })),
   };
 

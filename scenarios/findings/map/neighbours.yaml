@@ -23,6 +23,6 @@ protocols:
   flood: { kind: deadband, route: flood } # the search gives it phase locking
   unlocked-flood: { kind: deadband, route: flood, phase: off }
   ftsp-flood: # its nodes follow the gateway's clock instead of each other's
-    { kind: deadband, route: flood, phase: { coupling: root, search: 30 s, guard: 2 ms }, radio: { listening: { phase: steered } } }
+    { kind: deadband, route: flood, phase: { coupling: root, guard: 2 ms }, radio: { listening: { phase: steered } } }
 tune: auto
 repeat: { seeds: 12 }

@@ -7,6 +7,7 @@ import { DRIFT_STUDIES } from "./definitions/drift.ts";
 import { ENCODER_STUDIES } from "./definitions/encoders.ts";
 import { MEANING_STUDIES } from "./definitions/meaning.ts";
 import { PART_STUDIES } from "./definitions/parts.ts";
+import { PHASE_LOCK_STUDIES } from "./definitions/phase-lock.ts";
 import { PREDICTION_STUDIES } from "./definitions/predictions.ts";
 import { SEARCH_STUDIES } from "./definitions/searches.ts";
 import { SITE_STUDIES } from "./definitions/sites.ts";
@@ -20,6 +21,7 @@ export const STUDIES = {
   ...ASSUMPTION_STUDIES,
   ...PREDICTION_STUDIES,
   ...PART_STUDIES,
+  ...PHASE_LOCK_STUDIES,
   ...MEANING_STUDIES,
   ...ENCODER_STUDIES,
   ...WHOLE_SYSTEM_STUDIES,

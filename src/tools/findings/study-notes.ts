@@ -35,7 +35,7 @@ export function listStudyNotes(results: Results): { readonly [study in StudyName
     machines:
       "Each node classifies its vibration every 20 s on a ternary accelerator, and an accuracy of 90 % replaces the limits on error and alarms. The floods with and without alignment also differ in their encoders and thresholds.",
     "long-tunnel": `Routes have up to eight hops. The full stack has a wider guard time here, 30 ms. It locks within the warm-up of 4 h, and keeps its locks in all ${long.seeds} seeds.`,
-    synchronisation: `With FTSP, the nodes follow the gateway's clock. Phase locking ties with it in lifetime, needs no root, and locks in ${lockMinutes("flood")} minutes. FTSP sends no faster beacons at the start, and takes ${lockMinutes("ftsp-flood")} minutes.`,
+    synchronisation: `With FTSP, the nodes follow the gateway's clock. Phase locking ties with it in lifetime, needs no root, and locks in ${lockMinutes("flood")} minutes. FTSP sends no faster beacons at the start, and takes ${lockMinutes("ftsp-flood")} minutes. That is the time to come within the guard time; [a short page](findings/phase-lock.md) compares how closely the two then agree.`,
     corruption:
       "Six nodes sleep, and 1 % of their messages have four flipped bits. V-Frames detect these. Bare Protobuf rejects most of them as malformed too, and the limits allow that loss.",
   };

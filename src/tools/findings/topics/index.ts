@@ -5,11 +5,20 @@ import { ACCELERATORS } from "./accelerators.ts";
 import { ALIGNMENT } from "./alignment.ts";
 import { CLAIMS } from "./claims.ts";
 import { MEANING } from "./meaning.ts";
+import { PHASE_LOCK } from "./phase-lock.ts";
 import type { Topic } from "./topic.ts";
 import { TRAINED_ENCODERS } from "./trained-encoders.ts";
 import { WHOLE_SYSTEM } from "./whole-system.ts";
 
-export const TOPICS: readonly Topic[] = [WHOLE_SYSTEM, MEANING, ACCELERATORS, TRAINED_ENCODERS, ALIGNMENT, CLAIMS];
+export const TOPICS: readonly Topic[] = [
+  WHOLE_SYSTEM,
+  MEANING,
+  ACCELERATORS,
+  TRAINED_ENCODERS,
+  ALIGNMENT,
+  PHASE_LOCK,
+  CLAIMS,
+];
 
 /** The page that reports a study, if one does. */
 export const topicOf = (study: string): Topic | undefined =>

@@ -1,6 +1,6 @@
 # These settings were improved by hand. None was chosen on the seeds of this file.
 title: Neighbours in a tunnel need each other's readings
-seed: confirm-neighbours-4
+seed: confirm-neighbours-5
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: middle } }
@@ -114,7 +114,7 @@ protocols:
     ttl: 3
     forward: { kind: counter, threshold: 3, backoff: 90 ms }
     phase: { search: 30 s, beacon: 15 min, guard: 5 ms }
-    radio: { minBackoffExponent: 1, listening: { interval: 1.15 s, phase: steered } }
+    radio: { minBackoffExponent: 1, listening: { interval: 1.1 s, phase: steered } }
   unicast:
     from: ../../../../../scenarios/own/unicast-gossip.ts
     delta: 10 Hz

@@ -1,5 +1,6 @@
 /** Detects a table's layout in a file: separator, column names, units and first data row. */
 
+import { countsRows } from "../../../../models/data/table/node-column.ts";
 import { isGap, isUnit, splitLabel } from "../../../../models/data/table/number.ts";
 import { forEachRecord, isLoggerRecord } from "../../../../models/data/table/records.ts";
 import type { LogSample } from "../../../../models/data/table/sample.ts";
@@ -87,10 +88,14 @@ export function detectTable(sample: LogSample, separator: SeparatorName): Table 
   const last = columns.at(-1)!;
   const nameCount = header.names?.cells.length ?? 0;
   const isNameless = last.name === `column ${columns.length}` && columns.length > nameCount;
+  // The first row alone cannot show that an unnamed first column, which starts above 1, numbers the rows.
+  const [{ name: firstName, cells: numbers }] = columns;
+  const isShifted = firstName === "column 1" && Boolean(header.names?.cells[0]);
+  const lacksName = isShifted && columns.length > nameCount && first.cells[0] !== "1" && !countsRows(numbers);
   return {
     ...{ separator, columns, names: header.names?.line ?? 0, data: first.line, first: head[start].cells },
     narrowStart: first === top ? undefined : { line: top.line, width: top.cells.length },
-    isOverfull: header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text",
+    isOverfull: lacksName || (header.names !== undefined && isNameless && last.kind !== "gap" && last.kind !== "text"),
     rows: rows.map(({ cells }) => cells),
     nameCount,
   };

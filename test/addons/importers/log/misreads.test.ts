@@ -195,6 +195,23 @@ describe("row numbers without a heading, as R writes them", () => {
     expect([log.rows, log.min, log.max]).toEqual([60, Math.min(...values), Math.max(...values)]);
   });
 
+  it.each([
+    [1, ","],
+    [1, ""],
+    [140, ","],
+    [140, ""],
+  ])("shift no heading if they start at %i, rows end in a separator, and the header in %j", (from, end) => {
+    const log = tableOf(from, `date,light,temp${end}`, (value, i) => `${minute(i)},${500 + i / 4},${value},`);
+    expect(understood(log, hints).max).toBe(Math.max(...values));
+  });
+
+  it("are not seen in an uptime before a date", () => {
+    const logWith = (end) =>
+      ["time_ms,rtc,temp", ...values.map((value, i) => `${2000 + 60_000 * i},${minute(i)},${value},${end}`)].join("\n");
+    expect(understood(logWith(""), hints).max).toBe(Math.max(...values));
+    expect(() => understood(logWith("3"), hints)).toThrow(/a name is missing/);
+  });
+
   it("are not offered as readings", () => {
     const log = tableOf(140, "date,temp,open", (value, i) => `${minute(i)},${value},${i % 2}`);
     expect(choicesOf(log).value).toEqual(["temp", "open", "all"]);

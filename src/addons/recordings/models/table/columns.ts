@@ -46,8 +46,7 @@ export interface ColumnLayout {
  * @param first cells of the first row
  */
 export function columnNames(header: readonly string[], first: readonly string[] = []): readonly string[] {
-  const isShort = first.length === header.length + 1 && first.at(-1)!.trim() !== "";
-  const skipped = !isShort ? undefined : hasRowNumber(header, first) ? 0 : /^\d{1,2}:\d/.test(first[1]) ? 1 : undefined;
+  const skipped = findUnnamedColumn(header, first);
   const aligned = skipped === undefined ? header : [...header.slice(0, skipped), "", ...header.slice(skipped)];
   return Array.from({ length: Math.max(aligned.length, first.length) }, (_, at) => {
     return (aligned[at] ?? "").trim().replace(/^#\s*(?=\S)/, "") || `column ${at + 1}`;
@@ -56,11 +55,16 @@ export function columnNames(header: readonly string[], first: readonly string[] 
 
 export const TIME_HEADING = /^#?\s*(?:date|time|date.?time|timestamp|datum|zeit)(?:\s*[([].*|_[mu]?s)?$/i;
 
-/** An excerpt of a table starts at any row. Its numbers show by pushing the date from under its heading. */
-function hasRowNumber(header: readonly string[], [number, next = ""]: readonly string[]): boolean {
-  if (number.trim() === "1") return true;
+/** The index of the column for which a header has no cell. */
+function findUnnamedColumn(header: readonly string[], first: readonly string[]): number | undefined {
+  // Lines may end in a separator, which adds an empty cell.
+  const countFilled = (cells: readonly string[]) => cells.findLastIndex((cell) => cell.trim() !== "") + 1;
+  if (first.length <= header.length || countFilled(first) !== countFilled(header) + 1) return undefined;
+  const [number, next = ""] = first.map((cell) => cell.trim());
+  // An excerpt starts at any row. Its numbers show by pushing the date from under its heading.
   const timeAt = header.slice(0, 2).findLastIndex((name) => TIME_HEADING.test(name.trim()));
-  return timeAt === 0 && /^\d{1,7}$/.test(number.trim()) && splitDate(next.trim()) !== undefined;
+  if (timeAt === 0 && /^\d{1,7}$/.test(number) && splitDate(next) !== undefined) return 0;
+  return number === "1" ? 0 : /^\d{1,2}:\d/.test(next) ? 1 : undefined;
 }
 
 const RECEIVER_NAME =

@@ -16,8 +16,8 @@ const COVERED_SHARE = 0.75;
 /** These bytes grow with the number of messages, and with how often each is forwarded. */
 const PER_MESSAGE: readonly BytePurpose[] = ["payloads", "headers", "copies", "receipts"];
 
-/** What bytes are for, or else that a side sends more `messages`, or that its `flood` forwards each more often. */
-export type ExtraPurpose = BytePurpose | "messages" | "flood";
+/** What bytes are for, or else that a side sends more `messages` or `heartbeats`, or that its `flood` forwards each more often. */
+export type ExtraPurpose = BytePurpose | "messages" | "heartbeats" | "flood";
 
 interface ExtraPart {
   readonly purpose: ExtraPurpose;
@@ -58,8 +58,13 @@ function splitExtraBytes(study: Study, arm: Arm, rival: Arm): readonly ExtraPart
   const reconnects = footingOf(study, arm).listening === "deep-sleep";
   const perMessage: readonly BytePurpose[] = reconnects ? [...PER_MESSAGE, "connecting"] : PER_MESSAGE;
   const messageBytes = sumBy(perMessage, (purpose) => bytesOf(arm, purpose));
+  // A table counts only the updates, and would contradict "further messages" that are heartbeats.
+  const heartbeatsOf = (side: Arm): number => meanOf(side, "transmissions") - meanOf(side, "updates");
+  const furtherHeartbeats = Math.max(0, heartbeatsOf(arm) - heartbeatsOf(rival) || 0);
+  const heartbeatShare = Math.min(1 - ofMessages, furtherHeartbeats / meanOf(arm, "transmissions") || 0);
   return [
-    { purpose: "messages", bytes: messageBytes * (1 - ofMessages) },
+    { purpose: "messages", bytes: messageBytes * (1 - ofMessages - heartbeatShare) },
+    { purpose: "heartbeats", bytes: messageBytes * heartbeatShare },
     { purpose: "flood", bytes: messageBytes * ofMessages * (1 - ofForwards) },
     ...BYTE_PURPOSES.map((purpose) => ({
       purpose,

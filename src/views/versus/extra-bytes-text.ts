@@ -5,6 +5,7 @@ import type { VersusPair } from "../../study/versus/versus.ts";
 
 const NOUNS: { readonly [purpose in ExtraPurpose]: string } = {
   messages: "its further messages",
+  heartbeats: "its heartbeats",
   flood: "the copies that its flood forwards",
   payloads: "payloads",
   headers: "the headers and link acknowledgements of messages",

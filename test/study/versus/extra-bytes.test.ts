@@ -47,6 +47,15 @@ describe("the extra bytes of made-up arms", () => {
     expect(pairOf({ ...lean, routeHops: { mean: 10 } }, flood).extraBytes.parts[0].purpose).toBe("payloads");
   });
 
+  it("are heartbeats where the further messages carry no new reading", () => {
+    const purposeWith = (updates) =>
+      pairOf(
+        { ...LEAN, transmissions: 10, updates: 10 },
+        { ...sending({ payloads: 5000, headers: 5000 }), transmissions: 100, updates },
+      ).extraBytes.parts.map(({ purpose }) => purpose);
+    expect([9, 50, 100].map(purposeWith)).toEqual([["heartbeats"], ["heartbeats", "messages"], ["messages"]]);
+  });
+
   it("include the connections of plain MQTT's further messages only where its nodes connect for each", () => {
     const pairWith = (listening) => {
       const drawing = (traffic) => ({ days: 100 / traffic, footing: { listening, currentsA: { traffic } } });

@@ -15,7 +15,7 @@ export function arm(protocol, figures = {}, more = {}) {
         deliveryRatio: pdr,
         settledDeliveryRatio: pdr,
         nrmse: 0.02,
-        updates: 100,
+        updates: rest.transmissions ?? 100,
         bytesOnAir: 1000,
         meanCurrentA: 1,
       },

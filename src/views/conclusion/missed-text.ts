@@ -49,8 +49,10 @@ export function missedAlarmSentences(arms: readonly Arm[], nameOf: (arm: Arm) =>
   const equal = missing.filter((row) => share(row) === share(worst)).length;
   if (equal > 1 && equal === arms.length) return [`Every row misses ${most}.`];
   if (missing.length > NAMED_MAX) {
+    const subject = `${count(missing.length)} of ${count(rows.length)} rows`;
+    if (equal === missing.length) return [`${subject} each miss ${most}.`];
     const atWorst = equal > 1 ? `${count(equal)} rows each miss ${most}` : first;
-    return [`${count(missing.length)} of ${count(rows.length)} rows miss alarms. At worst, ${atWorst}.`];
+    return [`${subject} miss alarms. At worst, ${atWorst}.`];
   }
   const clear = rows.filter(({ missed }) => missed === 0);
   const clauses = [

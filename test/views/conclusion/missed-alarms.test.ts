@@ -33,6 +33,7 @@ it.each([
   { missed: [1, 2, 5, 3, 0], names: ["Cy"], figures: [4, 5, 5, 40] },
   { missed: [2, 2, 2, 2], names: null, figures: [2, 40] },
   { missed: [1, 4, 4, 4, 0], names: null, figures: [4, 5, 3, 4, 40] },
+  { missed: [4, 4, 4, 4, 0], names: null, figures: [4, 5, 4, 40] },
   { missed: [0, 0], names: ["Ann"], figures: [40, 7] },
 ])("with $missed missed, they name $names and quote $figures", ({ missed, names, figures }) => {
   const text = textOf(missed);

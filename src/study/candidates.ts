@@ -25,6 +25,11 @@ export function isInference({ kind }: Pick<Arm, "kind">): boolean {
   return profileOf(kind).events === "tokens";
 }
 
+/** Whether a kind sends messages from which a subscriber could learn of an event. */
+export function reportsEvents({ kind }: Pick<Arm, "kind">): boolean {
+  return profileOf(kind).events !== "none" && !isInference({ kind });
+}
+
 export function sideOf({ kind }: Pick<Arm, "kind">): Side {
   return protocolFamily(kind) ?? "other";
 }

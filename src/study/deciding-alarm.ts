@@ -2,6 +2,7 @@
 
 import { type SlowestAlarm, slowerAlarm } from "../run/evaluation/slowest-alarm.ts";
 import { concernsAlarms } from "../run/metrics/registry.ts";
+import { reportsEvents } from "./candidates.ts";
 import { type Decision, type DecisionEntry, findStanding } from "./conclusion/index.ts";
 import { type Arm, slowestAlarmOf } from "./study.ts";
 
@@ -21,7 +22,7 @@ export function findLosingArms({ study, groups, isAsked }: Decision): ReadonlySe
 }
 
 const alarmsOfArms = (arms: readonly Arm[]): readonly RowAlarm[] =>
-  arms.flatMap((arm) => withArm(slowestAlarmOf(arm), arm));
+  arms.filter(reportsEvents).flatMap((arm) => withArm(slowestAlarmOf(arm), arm));
 
 /** The withheld alarms of the rows that are barred, since a setting mends those; or else the alarms of the rows that the answer names. */
 function decidingAlarms({ groups }: Decision): readonly RowAlarm[] {

@@ -4,7 +4,7 @@ import { sumOf } from "../../models/base/sums.ts";
 import { countRunMisses } from "../run/metrics/miss-count.ts";
 import type { Interval } from "../run/statistics/confidence-sequence.ts";
 import { type HitCount, wilsonInterval } from "../run/statistics/wilson-interval.ts";
-import { isInference } from "./candidates.ts";
+import { reportsEvents } from "./candidates.ts";
 import { quartiles, type Spread } from "./quartiles.ts";
 import { type Arm, completedRuns } from "./study.ts";
 
@@ -39,9 +39,9 @@ export interface MissStatistics {
   readonly interval: Interval | undefined;
 }
 
-/** Computes the statistics; `undefined` without events, and for language models. */
+/** Computes the statistics; `undefined` without events, and for a protocol that reports none. */
 export function missStatistics(arm: Arm): MissStatistics | undefined {
-  if (isInference(arm)) return undefined;
+  if (!reportsEvents(arm)) return undefined;
   const counts = completedRuns(arm).flatMap((run) => countRunMisses(run) ?? []);
   const spread = quartiles(counts.map(({ missed, total }) => missed / total));
   if (spread === undefined) return undefined;

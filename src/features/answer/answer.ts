@@ -86,6 +86,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
   const simulated = new Set(study.arms.map(({ protocol }) => protocol));
   const unknown = (study.references ?? []).map(({ protocol }) => protocol).filter((name) => !simulated.has(name));
   const hasRatios = groups.some(({ pairs }) => pairs.length > 0);
+  const alarmCounts = groups.length === 0 ? [] : alarmSentences(decision);
   const details = (): Table[] => [
     ...mainTables(context, atEqualError),
     ...referenceTables(context),
@@ -99,15 +100,16 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
     ...(groups.length === 0 ? { tables: [] } : withSummary(decision, comparison, details(), run?.result)),
     headline: [
       decision.isAsked || groups.length === 0 ? writeHeadline(decision) : [],
-      groups.length === 0 ? [] : alarmSentences(decision),
+      decision.isAsked ? alarmCounts : [],
       referenceSentence(study) ?? [],
     ].flat(),
-    reason: writeReason(decision, run),
+    // Without a question, the alarms answer nothing, and a page must not open with them.
+    reason: [...(decision.isAsked ? [] : alarmCounts), ...writeReason(decision, run)],
     ...(!decision.isAsked &&
       groups.length > 0 && {
         implied: {
           question: writeQuestion(decision),
-          headline: writeHeadline(decision),
+          headline: [...writeHeadline(decision), ...alarmCounts],
           reason: writeReason({ ...decision, isAsked: true }, run),
           sections: [],
         },
@@ -188,7 +190,7 @@ export function runAnswer(result: RunResult): Answer {
       ...(ignoresBatteries(study)
         ? []
         : [
-            ...section("batteries", "Batteries", [...firstBatteries(result), ...peripheralNotes(result)], true),
+            ...section("batteries", "Batteries", [...firstBatteries(result, study), ...peripheralNotes(result)], true),
             ...section("energy", "Energy", dominantStates(result), true),
           ]),
       ...section("caveats", "Caveats", runCaveats(result), true),
@@ -229,16 +231,16 @@ function runTextTables(result: RunResult, study: Study): readonly Table[] {
 const ROLE_LABELS = { relays: "a relay", leaves: "a leaf" } as const;
 
 /** Names the node whose battery empties first. */
-function firstBatteries(result: RunResult): readonly string[] {
-  const { protocols } = result;
+function firstBatteries({ protocols }: RunResult, study: Study): readonly string[] {
+  const rows = new ArmNames(study);
   const entries = Object.entries(protocols).flatMap(([name, { firstBattery: first }]) =>
     first === undefined || first.isAtShelfLife
       ? []
       : [{ name, node: first.among === undefined ? first.node : ROLE_LABELS[first.among] }],
   );
   return [...Map.groupBy(entries, ({ node }) => node)].map(([node, group]) => {
-    const names = group.map(({ name }) => titleOrKey(result, name));
-    const where = names.length === Object.keys(protocols).length ? "" : ` with ${names.join(", ")}`;
+    const names = group.map(({ name }) => rows.protocol(name));
+    const where = names.length === Object.keys(protocols).length ? "" : ` with ${joinList(names)}`;
     return `The battery of ${node} runs out first${where}.`;
   });
 }

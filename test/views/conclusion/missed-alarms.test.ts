@@ -1,5 +1,6 @@
 /** The sentences on alarms count the missed ones of each row. */
 import { expect, it } from "vitest";
+import { comparisonAnswer } from "../../../src/features/answer/answer.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { alarmSentences } from "../../../src/views/conclusion/alarm-text.ts";
 import { arm, studyWith } from "../../study/versus/made-arms.ts";
@@ -72,4 +73,27 @@ it("a withheld alarm keeps the setting that would send it", () => {
 
 it("a scenario that names no alarm has none of them", () => {
   expect(textOf([3], { figures: { slowestAlarm: undefined } })).toBe("");
+});
+
+it("a protocol that reports nothing is blamed for no alarm", () => {
+  const missing = { events: 10, trueEvents: 10, missedEvents: 10, slowestAlarm: LOST };
+  const namedWith = (kind) => {
+    const arms = [arm("a", { ...missing, missedEvents: 0, slowestAlarm: ARRIVED }), arm("b", missing, { kind })];
+    return namesIn(alarmSentences(concludeStudy(studyWith(arms, { protocolTitles: TITLES }))).join(" "));
+  };
+  expect(["por", "mqtt"].map((kind) => namedWith(kind).includes("Bob"))).toEqual([false, true]);
+});
+
+it("they are part of the conclusion only where a question is asked", () => {
+  const arms = [arm("a", { events: 10, trueEvents: 10, missedEvents: 0, slowestAlarm: ARRIVED })];
+  const placesWith = (parts) => {
+    const study = studyWith(arms, parts);
+    const [sentence] = alarmSentences(concludeStudy(study));
+    const { headline, reason } = comparisonAnswer(study);
+    return [headline.includes(sentence), reason.includes(sentence)];
+  };
+  expect([{}, { verdict: { by: "lifetime" } }].map(placesWith)).toEqual([
+    [false, true],
+    [true, false],
+  ]);
 });

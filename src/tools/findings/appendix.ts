@@ -98,7 +98,7 @@ function renderAssumptionData(results: Results): string {
   return `## Assumptions
 
 The limits are those of the sites, and hold for the means. Each setting was chosen on other seeds. A sweep lists its combinations in the order of these tables, and \`--full\` prints their ratios.
-With a fixed guard time, senders miss a receiver that they seldom address, so they strobe whole intervals instead. At the first site, MQTT-SN and Resonance run on TSCH unless their names say otherwise.
+With a fixed guard time, senders miss a receiver that they seldom address, so they strobe whole intervals instead. At the first site, MQTT-SN and Resonance run on TSCH unless their names say otherwise. Its full stack repeats no alarms here, since these limits allow it to miss more of them than those of \`npm start\`.
 
 ${sections.join("\n\n")}`;
 }

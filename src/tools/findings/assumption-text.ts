@@ -89,13 +89,14 @@ export function renderAssumptions(results: Results): string {
   ]);
   return `## What the conclusions rest on
 
-Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), links can be lossier than ours, and a network must also start and survive outages. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The sections above match the row "No wait before a retry", since real stacks offer that rule and it helps MQTT-SN. The first two columns are for the site of \`npm start\`, which has an accelerometer, and free routes except in the cold start. A cold start has no routes and no synchronisation at first, and is measured after the warm-up.
+Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), links can be lossier or more uneven than ours, and a network must also start and survive outages. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The sections above match the row "No wait before a retry", since real stacks offer that rule and it helps MQTT-SN. The first two columns are for the site of \`npm start\`, which has an accelerometer, and free routes except in the cold start. A cold start has no routes and no synchronisation at first, and is measured after the warm-up.
 
 ${table(["Assumption", ...heads], rows)}
 
 **The first and third conclusions hold under every assumption, and gossip never wins towards a gateway.** It ties there on lossy links with the CC2420's rule. The gain of phase locking vanishes if unicast senders learn how their neighbours' clocks drift, by a rule of our own.
 
 - **Towards a gateway, MQTT-SN's lead depends on its choice of listening mode.** If it has only TSCH and the gateway is off once a day, its nodes scan for the network, and the full stack lasts ${times(testConclusion(results, ONLY_TSCH, OUTAGES) as Value)} as long. If it has only low-power listening, the full stack outlasts it where senders keep a fixed guard time or learn no phases, as ContikiMAC's do.
+- **In an office's fading channel, all four conclusions hold.** Links fade in every row, but this one has the whole [environment](models/environments.md) \`office\`, with 7 dB of shadowing instead of none at the first site and 3 dB in the line. The flood's lead among neighbours is smallest there: it needs a higher hop limit, while MQTT-SN's nodes can wake less often.
 - **Among neighbours, MQTT-SN needs its broker for every message.** With the daily outage, none of the settings that we tried met the limits.`;
 }
 

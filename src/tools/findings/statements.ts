@@ -2,7 +2,7 @@
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
 import { CONCLUSIONS, hasEligibleLeaders, ONLY_TSCH, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
 import type { Value } from "./contest.ts";
-import { ASSUMPTION_NAMES, type Assumption, CC2420, OUTAGES } from "./definitions/assumptions.ts";
+import { ASSUMPTION_NAMES, type Assumption, CC2420, OFFICE, OUTAGES } from "./definitions/assumptions.ts";
 import { type CurveSite, LOAD_STUDIES, PRICES_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, type VariantName } from "./definitions/sites.ts";
@@ -83,6 +83,13 @@ export function checkStatements(results: Results): void {
       "among neighbours, gossip wins under every assumption, and alone meets the limits with outages":
         holds("Gossip wins among neighbours in a line", ({ low }) => leads(low), allBut(OUTAGES)) &&
         testConclusion(results, CONCLUSIONS["Gossip wins among neighbours in a line"], OUTAGES) === "MQTT-SN",
+      "that lead is smallest in the office": holds(
+        "Gossip wins among neighbours in a line",
+        ({ mean }) =>
+          mean >=
+          (testConclusion(results, CONCLUSIONS["Gossip wins among neighbours in a line"], OFFICE) as Value).mean,
+        allBut(OUTAGES),
+      ),
       "phase locking gains, except against senders that learn the drift":
         holds("Phase locking gains there", ({ low }) => low > 1, allBut("Learnt drift")) &&
         holds("Phase locking gains there", ({ low }) => low < 1, ["Learnt drift"]),

@@ -1,4 +1,4 @@
-/** The README's conclusions under other rules of the radio model, on lossy links, after a cold start, and with outages. */
+/** The README's conclusions under other rules of the radio model, on other links, after a cold start, and with outages. */
 import { poseQuestion } from "../../../study/conclusion/index.ts";
 import type { Parameters, Study } from "../../../study/study.ts";
 import { read } from "../../project.ts";
@@ -11,6 +11,7 @@ import { siteFile } from "./sites.ts";
 
 const LOSSY = "20 % link loss";
 export const CC2420 = "20 % link loss, and the CC2420's rule";
+export const OFFICE = "An office's fading channel";
 const COLD_START = "Cold start with RPL";
 export const OUTAGES = "Gateway off for 10 min a day";
 
@@ -24,6 +25,8 @@ const ASSUMPTIONS = {
   "Capture margin of 3 dB": { "radio.captureMargin": "3 dB" },
   [LOSSY]: { "channel.loss": "20 %" },
   [CC2420]: { "channel.loss": "20 %", "radio.listening.afterCorruptCopy": "sleep" },
+  // Both sites write a shadowing of their own, which would override the environment's.
+  [OFFICE]: { "channel.environment": "office", "channel.pathLoss.shadowing": "7 dB" },
   [COLD_START]: {},
   [OUTAGES]: {},
 } as const satisfies { readonly [label: string]: Parameters };
@@ -110,6 +113,7 @@ const ON_TSCH = {
   Defaults: { [SLOTFRAME]: 223 },
   [LOSSY]: { [SLOTFRAME]: 73 },
   [CC2420]: { [SLOTFRAME]: 73 },
+  [OFFICE]: { [SLOTFRAME]: 293 },
   [COLD_START]: { [SLOTFRAME]: 181, [TSCH_START]: "cold" },
 };
 /** The slowest timers that `tune` offers. */
@@ -136,15 +140,20 @@ const ON_LPL = {
   "Learnt drift": { [INTERVAL]: "860 ms" },
   "No learnt phases": { [INTERVAL]: "500 ms" },
   "No wait before a retry": { [INTERVAL]: "950 ms" },
-  [LOSSY]: { [INTERVAL]: "750 ms" },
+  [LOSSY]: { [INTERVAL]: "710 ms" },
   [CC2420]: { [INTERVAL]: "380 ms" },
+  [OFFICE]: { [INTERVAL]: "760 ms" },
 };
 
 /** The first example's routed filters with low-power listening, which can do better than TSCH under other assumptions. */
-const LPL_RIVALS = ["mqtt-sn", "resonance"].flatMap((kind) => [
-  `protocols.${kind}-lpl.kind=${kind}`,
-  `protocols.${kind}-lpl.radio.listening.kind=lpl`,
-]);
+const LPL_RIVALS = [
+  ...["mqtt-sn", "resonance"].flatMap((kind) => [
+    `protocols.${kind}-lpl.kind=${kind}`,
+    `protocols.${kind}-lpl.filter.crossings=sent`,
+    `protocols.${kind}-lpl.radio.listening.kind=lpl`,
+  ]),
+  "protocols.resonance-lpl.encoder.dimensions=96",
+];
 
 /** The site's file gives these protocols a rule for retries, which would override the assumption's. */
 const WITHOUT_OWN_RETRY_RULES = ["mqtt-sn", "unicast"].map(
@@ -154,7 +163,7 @@ const WITHOUT_OWN_RETRY_RULES = ["mqtt-sn", "unicast"].map(
 export const ASSUMPTION_STUDIES = {
   "start-assumptions": defineAssumptionStudy(
     "scenarios/start.yaml",
-    ["seed=start-assumptions-8", ...LPL_RIVALS],
+    ["seed=start-assumptions-9", ...LPL_RIVALS],
     { [COLD_START]: { routing: "rpl", rpl: COLD_RPL }, [OUTAGES]: withDailyOutage("scenarios/start.yaml", 70) },
     {
       "mqtt-sn": ON_TSCH,
@@ -162,9 +171,11 @@ export const ASSUMPTION_STUDIES = {
       resonance: ON_TSCH,
       "resonance-lpl": ON_LPL,
       "resonance-full": {
-        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, ttl: 6 },
+        // The findings allow more missed alarms than the first example does.
+        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, ttl: 6, repeatAlarms: "off" },
         [LOSSY]: { [INTERVAL]: "710 ms", [BEACON]: "337 s" },
         [CC2420]: { [INTERVAL]: "630 ms", [BEACON]: "337 s", [COPIES]: 4, threshold: "6 Hz" },
+        [OFFICE]: { [INTERVAL]: "950 ms", ttl: 5 },
       },
     },
   ),
@@ -181,6 +192,7 @@ export const ASSUMPTION_STUDIES = {
         "No wait before a retry": { [INTERVAL]: "355 ms" },
         [LOSSY]: { [INTERVAL]: "185 ms" },
         [CC2420]: { [INTERVAL]: "96 ms" },
+        [OFFICE]: { [INTERVAL]: "360 ms" },
         [COLD_START]: { [INTERVAL]: "170 ms", "rpl.start": "cold" },
       },
       "mqtt-sn-tsch": {
@@ -188,6 +200,7 @@ export const ASSUMPTION_STUDIES = {
         "Capture margin of 3 dB": { [SLOTFRAME]: 31 },
         [LOSSY]: { [SLOTFRAME]: 11 },
         [CC2420]: { [SLOTFRAME]: 11 },
+        [OFFICE]: { [SLOTFRAME]: 53 },
         [COLD_START]: { [SLOTFRAME]: 31, "rpl.start": "cold", [TSCH_START]: "cold" },
       },
       unicast: {
@@ -198,13 +211,15 @@ export const ASSUMPTION_STUDIES = {
         "No wait before a retry": { [INTERVAL]: "1020 ms" },
         [LOSSY]: { [INTERVAL]: "830 ms" },
         [CC2420]: { [INTERVAL]: "345 ms" },
+        [OFFICE]: { [INTERVAL]: "1130 ms", weakest: -88 },
       },
-      "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" } },
+      "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" }, [OFFICE]: { ttl: 4, delta: "8 Hz" } },
       flood: {
         Defaults: { [INTERVAL]: "1150 ms", [COPIES]: 3, ttl: 3, delta: "10 Hz" },
         "Capture margin of 3 dB": { [INTERVAL]: "1100 ms" },
         [LOSSY]: { [INTERVAL]: "1100 ms" },
         [CC2420]: { [INTERVAL]: "750 ms", [COPIES]: 5, ttl: 4, delta: "6 Hz" },
+        [OFFICE]: { [INTERVAL]: "1000 ms", ttl: 4, delta: "8 Hz" },
       },
     },
   ),

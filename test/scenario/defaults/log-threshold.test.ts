@@ -26,3 +26,11 @@ sensor: { kind: csv, file: log.csv, value: "${value}" }
     expect(await digestOf(share)).not.toBe(compared);
   },
 );
+
+it("offers a threshold in the unit that only another row names", async () => {
+  temporary.write("log.csv", logOf(wave(60, 20), "timestamp,value"));
+  const site = "nodes: 2\ntopology: line\nsensor: { kind: csv, file: log.csv, value: value }\n";
+  const validate = (text) => called("validate", temporary.write("site.yaml", text), "--json");
+  const asked = await validate(`${site}protocols: { mqtt-sn: { delta: 1 Hz }, resonance: {} }`);
+  expect([asked.code, (await validate(JSON.parse(asked.stdout).completed)).code]).toEqual([2, 0]);
+});

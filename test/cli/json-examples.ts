@@ -20,8 +20,7 @@ export const LINES = [
   "inspect ./log.csv",
   "init ./log.csv --out ./drafted.yaml",
   "new protocol ./my-protocol",
-  // With a sweep, the keys would depend on whether a busy machine can time it.
-  "validate ./a.yaml --set sweep=null",
+  "validate ./a.yaml",
   "run ./a.yaml --out ./run --trace --save-at 30s",
   "resume ./run",
   "replay ./run --verify",

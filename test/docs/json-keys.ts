@@ -27,6 +27,12 @@ function describeKey(name: string, value: unknown): JsonKey {
   return { name, type, members: [...members] };
 }
 
+/** On a busy machine, `validate` cannot time even a short sweep, and adds that to its document. */
+function withoutTiming({ expectedTime, ...document }) {
+  if (expectedTime === undefined) return document;
+  return { ...document, diagnostics: document.diagnostics.filter(({ code }) => code !== "long-sweep") };
+}
+
 /** Command ("run", "sweep --shard") → the keys of its document. */
 export async function jsonKeys(commands: readonly string[]): Promise<ReadonlyMap<string, readonly JsonKey[]>> {
   const temporary = temporaryFolder();
@@ -40,7 +46,7 @@ export async function jsonKeys(commands: readonly string[]): Promise<ReadonlyMap
       if (code !== 0) throw new Error(`${line} failed: ${stderr}`);
       keys.set(
         command,
-        Object.entries(JSON.parse(stdout)).map(([name, value]) => describeKey(name, value)),
+        Object.entries(withoutTiming(JSON.parse(stdout))).map(([name, value]) => describeKey(name, value)),
       );
     }
     return keys;

@@ -101,7 +101,7 @@ const ROUTING_NOTES = {
 } as const;
 
 const SECURITY_NOTES = {
-  none: "The network adds no encryption or authentication (security), and so no bytes or handshakes for them. Only a protocol that encrypts its own messages, as LoRaWAN does, pays for that.",
+  none: "The network adds no encryption or authentication (security), and so no bytes or handshakes for them. Only a protocol that encrypts its own messages pays for that.",
   link: `Each frame is encrypted and authenticated on each hop, which adds ${LINK_SECURITY_BYTES} bytes; keys are pre-installed.`,
   tls: `Streams use TLS 1.3 (${TLS.recordBytes} bytes a record), datagrams to and from the gateway use DTLS 1.3 (${DTLS.recordBytes} bytes), each after a handshake with the message sizes of a pre-shared key. Messages between neighbours are sealed with a network-wide key (${DTLS.recordBytes} bytes) and need no handshake, which favours neighbour-to-neighbour protocols.`,
 } as const satisfies { readonly [security in Security]: string };

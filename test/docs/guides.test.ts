@@ -120,8 +120,8 @@ describe("the guides", { timeout: TIMEOUT_MS }, () => {
     const ended = outcomeOf(START);
     const [site, table] = ended.stdout.split("\n\n");
     expect(renew(read("README.md"))).toContain(`${site}\n\n${table}\n`);
-    // The scenario asks no question.
-    await expectFirstScreen(join(temporary.folder, "out/start"), ended, { hasReason: false });
+    // The scenario asks no question, so the count of its alarms stands in the reason's place.
+    await expectFirstScreen(join(temporary.folder, "out/start"), ended, { hasReason: true });
   });
 
   it("show valid scenarios, and fragments that fit hall.yaml", () => {

@@ -111,7 +111,7 @@ it.each([
   ["CSL leaves", { nodes: { ...far, mains: "relays" }, radio: { kind: "ieee802154", leaves: "csl" } }, USUAL],
   ["RPL and TLS", { nodes: far, radio: lpl, routing: "rpl", security: "tls" }, USUAL],
   ["LoRa", { nodes: { ...far, board: "rak4631" }, radio: { kind: "lora", preset: "LongFast" } }, [...USUAL, "lorawan"]],
-  ["Wi-Fi", { nodes: { ...far, board: "esp32" }, radio: "wifi" }, USUAL],
+  ["Wi-Fi", { nodes: { ...far, board: "esp32" }, radio: { kind: "wifi", sleep: "deep" } }, USUAL],
   ["Bluetooth LE", { nodes: far, radio: "ble", oversizedMessages: "simulate" }, ON_ANY_RADIO],
   ["disconnected links", disconnected, [...USUAL, "latent-stream"]],
   ["disconnected radios", { ...disconnected, radio: lpl }, USUAL],

@@ -89,13 +89,15 @@ describe("the program and firmware keys", () => {
   });
 
   it.each([
-    ["{ gatewayProgram: ./gossip.ts }", "protocols.mine.program"],
-    ["{ program: ./gossip.ts, firmware: ./f.wasm }", "protocols.mine.firmware"],
-    ["{ firmware: ./f.wasm, env: { A: [1] } }", "protocols.mine.env.A"],
-    ["{ firmware: ./absent.wasm }", "protocols.mine.firmware"],
-  ])("are checked: %s", (entry, path) => {
+    ["{ gatewayProgram: ./gossip.ts }", ["program"]],
+    // A protocol's module is no program, and the project has no firmware, so these have two errors.
+    ["{ program: ./gossip.ts, firmware: ./f.wasm }", ["program", "firmware"]],
+    ["{ firmware: ./f.wasm, env: { A: [1] } }", ["firmware", "env.A"]],
+    ["{ firmware: ./absent.wasm }", ["firmware"]],
+  ])("are checked: %s", (entry, keys) => {
+    const problems = keys.map((key) => expect.objectContaining({ path: `protocols.mine.${key}` }));
     expect(() => loadScenario({ text: scenarioWith(entry) }, { directory: project() })).toThrow(
-      expect.objectContaining({ problems: [expect.objectContaining({ path })] }),
+      expect.objectContaining({ problems }),
     );
   });
 

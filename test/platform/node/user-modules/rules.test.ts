@@ -78,9 +78,16 @@ describe("the built-in rules as a module", () => {
     expect(resultIn(folder).digest).not.toBe(stockIn(folder).digest);
   });
 
-  it("include probabilistic forwarding", () => {
+  it("include probabilistic forwarding, with draws of their own", () => {
     const folder = folderWith("shouldForward: (_, { random }) => random() < 0.6", "route: flood");
-    expect(resultIn(folder).digest).toBe(stockIn(folder, "protocols.a.forward=probabilistic").digest);
+    for (const result of [
+      resultIn(folder, "duration=3 h"),
+      stockIn(folder, "duration=3 h", "protocols.a.forward=probabilistic"),
+    ]) {
+      const { forwarded, withheld } = result.metrics.facts;
+      expect(forwarded + withheld).toBeGreaterThan(1000);
+      expect(forwarded / (forwarded + withheld)).toBeCloseTo(0.6, 1);
+    }
   });
 });
 

@@ -1,6 +1,6 @@
 /** The commands that take a folder accept those of every release, and quote their stored values. */
 
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { parse } from "csv-parse/sync";
@@ -40,13 +40,21 @@ describe.each(RUNS)("$name of $version", ({ version, charts, unpack }) => {
     expect((await reportedBytes(folder)).map(({ mean }) => Number(mean))).toEqual(stored);
   });
 
-  it("is replaced by a new run, which keeps the page that the release did not record", async () => {
+  it("is replaced by a new run, which loses no edited page", async () => {
     const folder = unpack();
     writeFileSync(join(folder, "report.html"), "perhaps edited");
     writeFileSync(`${folder}.yaml`, SCENARIO.replace("10 min", "1 min"));
-    await outputOf("run", `${folder}.yaml`, "--out", folder);
+    const words = ["run", `${folder}.yaml`, "--out", folder];
+    // With a record of its page, the edit is certain, and the user must move it. Otherwise the run moves it.
+    const isRecorded = existsSync(join(folder, ".resonance.json"));
+    const kept = isRecorded ? `${folder}.html` : join(folder, "earlier-files/report.html");
+    if (isRecorded) {
+      expect((await called(...words)).code).toBe(2);
+      renameSync(join(folder, "report.html"), kept);
+    }
+    await outputOf(...words);
     expect(readJson(folder, "manifest.json").seed).toBe("three");
-    expect(readFileSync(join(folder, "earlier-files/report.html"), "utf8")).toBe("perhaps edited");
+    expect(readFileSync(kept, "utf8")).toBe("perhaps edited");
   });
 
   it("is simulated again by `explain` and `diff`, which compare it with its stored digests", async () => {

@@ -15,6 +15,7 @@ sensor:
   value: value
   windows: data/machine-temperature-sample-windows.json
 audience: { who: sink, tolerance: 6 °F, alarm: { outside: [80 °F, 100 °F] }, grace: 10 min }
+reporting: { crossings: filtered } # the published filter; sent lets every reading pass that starts or ends an alarm
 show: [updates] # the other messages are heartbeats
 protocols:
   mqtt: { qos: 0, keepAlive: 10 min }

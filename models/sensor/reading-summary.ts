@@ -13,18 +13,29 @@ export interface ReadingSummary {
   readonly noiseBand: number;
   /** The median of the readings that are no alarm; `undefined` if all are. */
   usualReading(limits: LevelLimits): number | undefined;
+  /** Whether some readings lie between these two values, apart from noise. */
+  hasReadingsBetween(from: number, to: number): boolean;
   /** Of recorded readings, whether one has exactly this value. */
   includes?(value: number): boolean;
   /** Of recorded readings, the largest change that a deadband withholds, and the smallest that it sends. */
   changesAround?(deadband: number): readonly [withheld: number, sent: number];
 }
 
-/** The summary of a signal that leaves its baseline now and then. */
-export function summariseSignal(baseline: number, [down, up]: readonly number[], noiseBand: number): ReadingSummary {
+/**
+ * The summary of a signal that leaves its baseline now and then.
+ * @param offsets the ranges of its distance from the baseline, which is negative below it
+ */
+export function summariseSignal(
+  baseline: number,
+  offsets: readonly (readonly [least: number, most: number])[],
+  noiseBand: number,
+): ReadingSummary {
   return {
-    low: baseline - down,
-    high: baseline + up,
+    low: baseline + Math.min(0, ...offsets.flat()),
+    high: baseline + Math.max(0, ...offsets.flat()),
     noiseBand,
+    hasReadingsBetween: (from, to) =>
+      offsets.some(([least, most]) => baseline + least <= to && from <= baseline + most),
     usualReading: (limits) => (isInAlarm(baseline, limits, false) ? undefined : baseline),
   };
 }
@@ -57,6 +68,7 @@ export function summariseRecordings(recordings: readonly Float64Array[]): Readin
       const usual = sorted.filter((value) => !isInAlarm(value, limits, false));
       return usual.length === 0 ? undefined : quantile(usual, 0.5);
     },
+    hasReadingsBetween: (from, to) => sorted.some((value) => from <= value && value <= to),
     includes: (value) => sorted.includes(value),
     changesAround(deadband) {
       let withheld = 0;

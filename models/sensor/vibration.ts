@@ -63,7 +63,15 @@ export const vibration = defineModel({
     return {
       periodUs: every,
       diagnostics: [],
-      summarise: () => summariseSignal(baseline, [high, high], 2 * noise),
+      summarise: () =>
+        summariseSignal(
+          baseline,
+          [
+            [-high, -low],
+            [low, high],
+          ],
+          2 * noise,
+        ),
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs, site) {
         const anomalyKey = deriveKey(key, "anomaly");
         const noiseKey = deriveKey(key, "noise");

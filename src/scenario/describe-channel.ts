@@ -21,7 +21,7 @@ export const channelSetting = setting({
   members: {
     environment: choice([...(Object.keys(environments) as EnvironmentName[]), IDEAL_ENVIRONMENT], {
       isMain: true,
-      doc: "Sets exponent, shadowing, fading and slowFading to typical values, unless they are given. With a topology, only the fading. ideal sets none of them. Asked for if placed nodes have no channel section; otherwise left out: ideal.",
+      doc: "Sets exponent, shadowing, fading and slowFading to typical values, unless they are given. With a topology, only the fading. ideal sets none of them. Asked for if nodes are placed, unless the channel has links, or the kind, exponent or shadowing of pathLoss; then left out: ideal.",
       optional: true,
     }),
     pathLoss: variant(pathLosses, { doc: "Path loss model.", default: "log-distance" }),

@@ -66,9 +66,9 @@ const KEYS: Hints = {
   "walls obstacles":
     "walls are not modelled one by one: `channel: { environment: office }` gives their typical effect. For your own building, measure some links and fit the channel with resonance calibrate, or give a link table in channel.links",
   "floors floor storeys":
-    "give the file of positions a column floor, or give the nodes heights and write `channel: { pathLoss: { floorHeight: 3 m } }`",
+    "give the file of positions a column floor, or give the nodes heights and write `channel: { environment: office, pathLoss: { floorHeight: 3 m } }`",
   "interference interferers coexistence":
-    "other networks are modelled only as frame loss, which CCA does not sense: write `channel: { loss: 10 % }`. For a limited time, write `faults: [{ kind: jammed, at: 10 min, for: 5 min, share: 30 % }]`",
+    "other networks are modelled only as frame loss, which CCA does not sense: write `channel: { environment: office, loss: 10 % }`. For a limited time, write `faults: [{ kind: jammed, at: 10 min, for: 5 min, share: 30 % }]`",
 };
 
 const findInstead = (range: string) =>

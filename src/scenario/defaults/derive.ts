@@ -1,6 +1,5 @@
 /** Derives the left-out settings that follow from the rest of the file. Those of Resonance's vectors are in `vectors.ts`. */
 
-import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { hysteresisFor } from "../../../models/sensor/reading-summary.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -11,7 +10,7 @@ import type { AudienceSettings, DerivedSetting } from "../resolved.ts";
 import { isSettings, sectionOf, valueAt, withValue } from "../shape.ts";
 import type { SettingPath } from "../value-error.ts";
 import { cutsOffSpareGateway } from "./faults.ts";
-import { hasPart, type Row, rowsOf, type Site } from "./site.ts";
+import { hasPart, levelLimitsOf, type Row, rowsOf, type Site } from "./site.ts";
 
 /** Until a heartbeat has replaced the first readings, which the full stack loses while it starts. */
 const WARMUP_US = 70 * 60 * US_PER_S;
@@ -84,9 +83,8 @@ function deriveHystereses(site: Site): void {
   const { alarm, perNode = [] } = site.audience;
   const derive = (rule: AudienceSettings["alarm"], path: SettingPath, node?: string): void => {
     const summaries = site.facts?.flatMap((facts) => facts.summarise?.(node) ?? []) ?? [];
-    if (rule === undefined || rule.rate !== undefined || summaries.length === 0) return;
-    const [low, high] = rule.outside ?? [rule.below ?? -Infinity, rule.above ?? Infinity];
-    const limits: LevelLimits = { low, high };
+    const limits = levelLimitsOf(rule);
+    if (limits === undefined || summaries.length === 0) return;
     const hysteresis = Math.min(...summaries.map((summary) => hysteresisFor(summary, limits)));
     if (hysteresis > 0)
       site.fill([...path, "hysteresis"], site.reading(hysteresis), "noise at the limit must not split an alarm");

@@ -32,14 +32,19 @@ export function toChanges(written: FreeSettings): Parameters {
 /** Warns of each mapping in a condition that drops written settings, since it replaces its whole section. */
 export function droppedSettingWarnings({ settings, written }: Scenario): readonly Diagnostic[] {
   return writtenConditions(settings).flatMap(([condition, changes]) =>
-    Object.entries(changes).flatMap(([path, value]) => {
-      const dropped = findDropped(valueAt(written, splitPath(path)), value, path);
-      if (dropped.length === 0) return [];
-      const dotted = listLeaves(value, path).join(", ");
+    findDroppingMappings(written, changes).map(({ path, dropped, dotted }) => {
       const text = `The condition "${condition}" replaces all of ${path}, and so drops ${dropped.join(", ")}. To keep them, write \`{ ${dotted} }\`.`;
       return diagnose("condition-drops-settings", text, { path: "verdict.also", values: { condition, dropped } });
     }),
   );
+}
+
+/** Those of a condition's changes that drop written settings, each with the dotted keys that would keep them. */
+function findDroppingMappings(written: FreeSettings, changes: FreeSettings) {
+  return Object.entries(changes).flatMap(([path, value]) => {
+    const dropped = findDropped(valueAt(written, splitPath(path)), value, path);
+    return dropped.length === 0 ? [] : { path, dropped, dotted: listLeaves(value, path).join(", ") };
+  });
 }
 
 /** The paths of the written settings that a mapping lacks. One of another kind is meant to replace them. */
@@ -57,11 +62,12 @@ function listLeaves(value: unknown, path: string): readonly string[] {
 
 /** Returns the errors of the conditions, which it applies to the sweep's first cell. */
 export function checkConditions({
-  scenario: { settings },
+  scenario,
   sweep,
   locate,
   loadWith,
 }: Pick<TuneContext, "scenario" | "sweep" | "locate" | "loadWith">): readonly ScenarioProblem[] {
+  const { settings } = scenario;
   const { also, require = [] } = settings.verdict ?? {};
   if (also === undefined) return [];
   const report = new ProblemCollector();
@@ -96,7 +102,18 @@ export function checkConditions({
     }
     if (report.problems.length > before) continue;
     const loaded = loadWith(changes, locate(["verdict", "also", name], "value"));
-    if (!loaded.ok) report.problems.push(...loaded.problems);
+    if (loaded.ok) continue;
+    // The file has the answer already, so asking again would not help.
+    const unanswering = findDroppingMappings(scenario.written, written).find(({ dropped }) =>
+      loaded.problems.some(({ question, path }) => question && dropped.some((lost) => isWithin(path, lost))),
+    );
+    if (unanswering === undefined) report.problems.push(...loaded.problems);
+    else
+      fail([name, unanswering.path], {
+        found: `a mapping that replaces the whole section, and so drops ${unanswering.dropped.join(", ")}`,
+        expected: "changes that keep those settings",
+        hint: `write \`{ ${unanswering.dotted} }\``,
+      });
   }
   return report.problems;
 }

@@ -3,6 +3,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { firstCellOverrides } from "../../features/validate/index.ts";
 import { renamePath } from "../../platform/node/fs-helpers.ts";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
 import { type ResultChange, scopedChangesSince } from "../../run/result/result-changes.ts";
@@ -127,8 +128,11 @@ export const currentProvenance = (scenario: string): Provenance => ({
   changeCount: SOURCES.changes.length,
 });
 
+/** It loads the first cell, since a sweep may answer a question that the rest of the file leaves open. */
 function hashInputs(file: string, set: readonly string[]): readonly string[] {
-  return loadScenario(join(root, file), { set: singleValueOverrides(set) }).files.map(({ sha256 }) => sha256);
+  const path = join(root, file);
+  const cell = [...singleValueOverrides(set), ...firstCellOverrides(path, set)];
+  return loadScenario(path, { set: cell }).files.map(({ sha256 }) => sha256);
 }
 
 /** The hash of what a study simulates. */

@@ -111,10 +111,10 @@ describe("without tune", () => {
 
   it("a mapping that drops written settings gets a warning, unlike the dotted form", async () => {
     const droppedBy = async (changes) => {
-      const { answer } = await study("mapping", ["channel={ loss: 1 % }", `verdict.also={ wet: { ${changes} } }`]);
+      const { answer } = await study("mapping", ["channel.loss=1 %", `verdict.also={ wet: { ${changes} } }`]);
       return answer.diagnostics.flatMap(({ values }) => values.dropped ?? []);
     };
-    expect(await droppedBy("channel: { pathLoss: { exponent: 3.1 } }")).toEqual(["channel.loss"]);
+    expect(await droppedBy("channel: { environment: ideal, pathLoss: { exponent: 3.1 } }")).toEqual(["channel.loss"]);
     expect(await droppedBy("channel.pathLoss.exponent: 3.1")).toEqual([]);
   });
 

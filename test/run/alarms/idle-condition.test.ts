@@ -19,7 +19,7 @@ const arbitrarySite = fc
     limit: fc.constantFrom("alarm delay <= 2 min", "missedAlarms <= 10 %"),
   })
   .map(({ seed, delta, every, faults, limit }) => ({
-    ...{ seed: String(seed), duration: "1 h", warmup: "5 min", faults, channel: {} },
+    ...{ seed: String(seed), duration: "1 h", warmup: "5 min", faults, channel: { environment: "ideal" } },
     nodes: { count: 2, clockDrift: "20 ppm", placement: { kind: "grid", spacing: "10 m" } },
     radio: { kind: "ieee802154", listening: "sleepy-leaf" },
     sensor: {

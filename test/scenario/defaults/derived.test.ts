@@ -15,6 +15,7 @@ nodes: { count: 4, placement: { kind: line, spacing: 30 m } }
 channel: { environment: ideal }
 radio: { listening: lpl }
 routing: known
+reporting: { crossings: filtered }
 sensor: { kind: episodes, every: 2 min, baseline: 4 °C, noise: 0.1 °C, episode: { every: 1 h, lasts: 15 min, magnitude: [3 °C, 6 °C] } }
 protocols: { mqtt: , resonance: { threshold: 1 °C } }
 `;

@@ -25,6 +25,11 @@ const TWO_GATEWAYS = "nodes: { count: 4, gateways: 2, placement: { kind: line, s
 const also = (conditions: string, limit = "pdr >= 95 %") => `verdict: { require: [${limit}], also: ${conditions} }`;
 const SOLAR = "{ solar: { panel: 0.1 W, latitude: 52 } }";
 const TEXTS = "sensor: { kind: text, machine: { every: 1 min, fault: { every: 1 h, lasts: 5 min } } }";
+const episodes = (episode: string, more = "") =>
+  `sensor: { kind: episodes, every: 1 min, baseline: 4, noise: 0.05, episode: { every: 1 h, lasts: 20 min, ${episode} }, ${more} }`;
+const CREEPING = episodes("magnitude: [4, 6], rise: 10 min");
+const ALARM = "audience: { alarm: { above: 7 } }";
+const DEADBAND = "protocols: { mqtt-sn: { delta: 1 } }";
 
 /** SITE with these sections replaced; one without a value is left out. */
 function siteWith(...lines: readonly string[]) {
@@ -39,6 +44,10 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
     ["channel:"],
     ["channel:", "radio: { kind: wifi, sleep: deep }"],
     ["channel:", "radio: lora"],
+    ["channel: {}"],
+    ["channel: { loss: 5 % }"],
+    ["channel: { gains: { node-1: -3 dB }, fading: rayleigh }"],
+    ["channel: { pathLoss: { floorHeight: 3 m } }"],
     ["channel:", "radio: ble", "protocols: [send-all]"],
     ["channel:", "nodes: { placement: { kind: file, path: places.csv } }"],
     ["channel:", "nodes: { mobility: { kind: file, path: tracks.csv } }", "routing: rpl"],
@@ -82,6 +91,16 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
   ["routing", [also("{ cut: { faults: [{ who: node-2, at: 1 h }] } }")], true],
   ["routing", [also("{ blackout: { faults: [{ at: 1 h }] } }")], true],
   ["protocols.send-all.ttl", [MOVING, "protocols: { send-all: { route: flood } }"], true],
+  ...[
+    [ALARM, CREEPING, DEADBAND],
+    [ALARM, CREEPING, "protocols:", "compare: { deadband: 1 }"],
+    [ALARM, CREEPING, "protocols: { resonance: { threshold: 1 units } }"],
+    [ALARM, episodes("magnitude: [2, 6]"), DEADBAND],
+    [ALARM, episodes("magnitude: [4, 6]", "cycle: { amplitude: 2 }"), DEADBAND],
+    ["audience: { alarm: { below: 1 } }", CREEPING, DEADBAND],
+    ["audience: { perNode: [{ node: node-2, alarm: { above: 7 } }] }", CREEPING, DEADBAND],
+  ].map((lines) => ["reporting.crossings", lines, false] as const),
+  ["reporting.crossings", [ALARM, CREEPING, DEADBAND, "verdict: { require: [missed alarms <= 1 %] }"], true],
   ["sensor.noise", ["sensor: { kind: vibration, baseline: 4 °C }"], false],
   [
     "sensor.episode.magnitude",
@@ -129,7 +148,19 @@ describe("no question", () => {
       "links without a channel",
       ["channel:", "radio: ieee802154", "nodes: { count: 4, mains: relays }", "topology: line"],
     ],
-    ["a channel without an environment", ["channel: { loss: 5 % }"]],
+    ["a channel that names its environment alone", ["channel: office"]],
+    ...["log-distance", "{ exponent: 2.5 }", "{ shadowing: 4 dB }"].map((pathLoss) => [
+      `the path loss ${pathLoss}`,
+      [`channel: { pathLoss: ${pathLoss} }`],
+    ]),
+    ["readings that jump across the limit", [ALARM, episodes("magnitude: [4, 6]"), DEADBAND]],
+    ["readings that never reach the limit", [ALARM, episodes("magnitude: [1, 2], rise: 5 min"), DEADBAND]],
+    ["creeping readings without a filter", [ALARM, CREEPING]],
+    ["creeping readings without an alarm", [CREEPING, DEADBAND]],
+    [
+      "filters that each state their crossings",
+      [ALARM, CREEPING, "protocols: { mqtt-sn: { delta: 1, filter: { crossings: sent } } }"],
+    ],
     ["the usual conditions where no node relays", ["radio: { listening: sleepy-leaf }", also("usual")]],
     ["the usual conditions under a flood", [also("usual"), "protocols: { send-all: { route: flood } }"]],
     ["a condition that stops nobody", [also("{ wet: { channel.loss: 5 %, faults: [{ kind: jammed, at: 1 h }] } }")]],
@@ -172,12 +203,27 @@ describe("the ideal channel", () => {
 
   it("keeps the settings beside it", () => {
     const beside = (lines: string) => load(siteWith(lines)).scenario.settings.channel;
-    expect(beside("channel: { environment: ideal, loss: 5 % }")).toEqual(beside("channel: { loss: 5 % }"));
+    expect(beside("channel: { environment: ideal, loss: 5 % }")).toEqual(
+      beside("channel: { pathLoss: log-distance, loss: 5 % }"),
+    );
   });
 
   it("is one of the values of a sweep, which answers the question", () => {
     const site = siteWith("channel:", "sweep: { channel.environment: [ideal, office] }");
     expect(problemsIn(loadSweep(stringify(site), { file: "site.yaml" }))).toEqual([]);
+  });
+});
+
+describe("a condition's mapping", () => {
+  const refusedIn = (changes: string) =>
+    problemsIn(loadSweep(stringify(siteWith(also(`{ wet: { ${changes} } }`))), { file: "site.yaml" })).map(
+      ({ path }) => path,
+    );
+
+  it("is refused at the condition if it drops the answer to a question", () => {
+    expect(refusedIn("channel: { loss: 5 % }")).toEqual(["verdict.also.wet.channel"]);
+    expect(refusedIn("channel.loss: 5 %")).toEqual([]);
+    expect(refusedIn("channel: { environment: office, loss: 5 % }")).toEqual([]);
   });
 });
 

@@ -35,7 +35,14 @@ const arbitraryCase = fc.record({
 function scenarioOf({ network: [radio, spacing, own], security, deadband, vector, framing }, dimensions?) {
   const row = { threshold: `${deadband} °C`, vector, framing, ...(dimensions && { encoder: { dimensions } }) };
   return {
-    ...{ duration: "1 h", warmup: "0 s", radio, channel: {}, outOfRange: "simulate", routing: "known" },
+    ...{
+      duration: "1 h",
+      warmup: "0 s",
+      radio,
+      channel: { environment: "ideal" },
+      outOfRange: "simulate",
+      routing: "known",
+    },
     nodes: { count: 2, placement: { kind: "line", spacing } },
     sensor: {
       ...{ kind: "episodes", every: "5 min", baseline: "30 °C", noise: "0.1 °C" },

@@ -17,7 +17,7 @@ const flags = {
   encoder: listFlag(
     "encoder",
     "name",
-    "letter-grams, use-lite, minilm, a sentence model's folder or its owner/name on the hub, a distilled model's file, or a model.json, also with rounded weights (minilm:ternary) or a projection (use-lite:4096); may be given several times (default: the first two)",
+    "letter-grams, use-lite, minilm, a sentence model's folder or its owner/name on the hub, a distilled model's file, or a model.json, also with rounded weights (minilm:ternary) or other dimensions (letter-grams:512, use-lite:4096); may be given several times (default: the first two)",
   ),
   backend,
   mayMiss: textFlag("may-miss", "share", "Share of the semantic changes that may be missed (default: 5 %)"),

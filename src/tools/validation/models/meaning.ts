@@ -27,7 +27,8 @@ let measured: EncodersResult | undefined;
 
 async function prepare(): Promise<void> {
   if (!isThere) return;
-  const encoders = [await openEncoder("letter-grams"), await openEncoder("use-lite")];
+  // Both spaces have the same size, so that the rotation loses nothing.
+  const encoders = [await openEncoder("letter-grams:512"), await openEncoder("use-lite")];
   const { pairs } = readPairs(PAIRS);
   measured = await measureEncoders(encoders, { pairs, source: "STS Benchmark", labelledBy: null, mayMiss: 0.05 });
 }

@@ -22,7 +22,7 @@ describe("resonance encoders", () => {
     expect(code).toBe(0);
     expect(stdout).toMatch(/^machine messages: 106 pairs of texts, 56 differ in meaning, 40 mean the same\n/);
     expect(stdout).toMatch(/language model.*labelled/s);
-    expect(stdout).toMatch(/^letter-grams +binary +64 /m);
+    expect(stdout).toMatch(/^letter-grams +binary +48 /m);
   });
 
   it("prints with --observer how many rotated vectors an eavesdropper identifies", async () => {
@@ -82,8 +82,8 @@ describe("resonance encoders", () => {
     async () => {
       const { stdout } = await called("encoders", "--encoder", "letter-grams", "--pairs", pairs, "--json");
       const [float32, ternary] = JSON.parse(stdout).encoders;
-      expect(float32.correlation).toBeCloseTo(0.641, 3);
-      expect(ternary.correlation).toBeCloseTo(0.664, 3);
+      expect(float32.correlation).toBeCloseTo(0.633, 3);
+      expect(ternary.correlation).toBeCloseTo(0.66, 3);
       expect(ternary.wanted.repeatsSent).toBeCloseTo(0.42, 2);
     },
   );

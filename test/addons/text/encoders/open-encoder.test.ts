@@ -7,11 +7,14 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { TextTable } from "../../../../models/base/text-table.ts";
 import { openEncoder } from "../../../../src/addons/text/neural/open-encoder.ts";
 import { EXAMPLE_TEXT, SENTENCE_ENCODER } from "../../../../src/features/break-even/compute.ts";
 import { missingPackageError, TFJS_INSTALL_COMMAND } from "../../../../src/platform/node/tensorflow.ts";
+import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
 import { DISTILLED_MODEL } from "../../../support/distilled-model.ts";
 import { isInstalled } from "../../../support/installed.ts";
+import { scenarioOf } from "../../../support/scenarios.ts";
 import { TEXTS, VECTORS_DIGEST, vectorsDigest } from "../../../support/vectors-digest.ts";
 import { GRAPH, writeNetwork } from "../neural/small-network.ts";
 
@@ -89,6 +92,21 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a user's TensorFlow.js mode
 
 describe("an encoder", () => {
   it.each([
+    ["letter-grams", ""],
+    ["letter-grams:1000", ", dimensions: 1000"],
+  ])("%s has the vectors that a scenario gets", async (name, size) => {
+    const { encoder } = scenarioOf(`
+topology: complete
+sensor: { kind: text, file: log.csv }
+encoder: { kind: letter-grams, form: float${size} }
+protocols: [send-all]
+`).settings;
+    const built = builtInCatalogues.encoders["letter-grams"].build(encoder, { texts: new TextTable(TEXTS) });
+    expect(await (await openEncoder(name)).vectorsOf(TEXTS)).toEqual(TEXTS.map((_, at) => built.encode(at).floats));
+  });
+
+  it.each([
+    ["letter-grams:32769", /32769.*32768/s],
     ["word2vec", /"word2vec".*letter-grams, use-lite/s],
     [join(folder, "nowhere", "model.json"), /no such file.*model\.json/s],
   ])("is rejected if it does not exist: %s", async (name, facts) => {

@@ -20,7 +20,7 @@ const pairs = texts.flatMap((first, i) => {
   return i % 2 === 1 || second === undefined ? [] : [{ first, second, score: 0 }];
 });
 
-const spaceBy = async (name: "letter-grams" | "use-lite", some = texts) =>
+const spaceBy = async (name: "letter-grams:512" | "use-lite", some = texts) =>
   buildEmbeddingSpace(await openEncoder(name), some);
 
 function rotated({ name, dimensions, vectors }: EmbeddingSpace): EmbeddingSpace {
@@ -35,7 +35,8 @@ function rotated({ name, dimensions, vectors }: EmbeddingSpace): EmbeddingSpace 
  */
 export async function recognisedPercent(other: "a turned copy" | "letters"): Promise<Found> {
   const sentences = await spaceBy("use-lite");
-  const gateway = other === "letters" ? await spaceBy("letter-grams") : rotated(sentences);
+  // Both spaces have the same size, so that the rotation loses nothing.
+  const gateway = other === "letters" ? await spaceBy("letter-grams:512") : rotated(sentences);
   const results = SEEDS.map((seed) => alignSpaces(sentences, gateway, pairs, seed));
   return typical(
     results.map((result) => 100 * (result?.recognised ?? Number.NaN)),

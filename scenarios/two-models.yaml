@@ -14,10 +14,10 @@ nodes:
 topology: complete
 sensor: { kind: text, machine: { every: 5 min, matter: 5 min, fault: { every: 1 h, lasts: 10 min } } }
 encoder: # the first run downloads 91 and 134 MB
-  - { kind: minilm, form: steps }
-  - { kind: sentence, model: intfloat/e5-small-v2, revision: ffb93f3bd4047442299a41ebb6fa998a38507c52, prompt: "query: ", form: steps }
+  - minilm
+  - { kind: sentence, model: intfloat/e5-small-v2, revision: ffb93f3bd4047442299a41ebb6fa998a38507c52, prompt: "query: " }
 audience: sink
 protocols: # every new text is sent, since each model has its own scale of distances
-  no-alignment: { kind: resonance, threshold: 0, route: tree, vector: i8, alignment: { with: nobody } }
-  random-vectors: { kind: resonance, threshold: 0, route: tree, vector: i8, alignment: { from: vectors, anchors: 1000 } }
-  random-words: { kind: resonance, threshold: 0, route: tree, vector: i8, alignment: { from: words, anchors: 1000 } }
+  no-alignment: { kind: resonance, threshold: 0, route: tree, alignment: { with: nobody } }
+  random-vectors: { kind: resonance, threshold: 0, route: tree, alignment: { from: vectors, anchors: 1000 } }
+  random-words: { kind: resonance, threshold: 0, route: tree, alignment: { from: words, anchors: 1000 } }

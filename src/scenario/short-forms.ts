@@ -211,8 +211,7 @@ export function hasWindows({ sensor }: MutableSettings): boolean {
 function inferAlignment(root: MutableSettings): void {
   const { protocols } = root;
   if (!isSettings(protocols)) return;
-  const isTrained = ({ encoder = root.encoder }: FreeSettings) =>
-    hasWindows(root) || (isSettings(encoder) && Array.isArray(encoder.of) && encoder.of.length > 1);
+  const isTrained = (entry: FreeSettings) => hasWindows(root) || listedEncoders(entry, root).length > 1;
   const entries = Object.entries(protocols).map(([name, written]) => {
     const entry = typeof written === "string" ? { kind: written } : (written ?? {});
     const kind = kindOf(name, entry);
@@ -220,7 +219,7 @@ function inferAlignment(root: MutableSettings): void {
     // A preset may align even if the scenario has no such setting.
     const { alignment = valueAt(findProtocol(kind)!.parameters.alignment, ["default"]) } = entry;
     if (!isSettings(alignment) || alignment.with === "nobody") return [name, written];
-    const { from = takesWords(entry.encoder ?? root.encoder) ? "words" : "recordings" } = alignment;
+    const { from = takesWords(listedEncoders(entry, root)) ? "words" : "recordings" } = alignment;
     const anchors = DEFAULT_ANCHORS.get(from);
     // A map of texts can be good at a residual that is nearly random, so none is rejected.
     const residual = hasWindows(root) ? 1.2 : 2;
@@ -235,9 +234,15 @@ const DEFAULT_ANCHORS = new Map<unknown, number>([
   ["words", 2000],
 ]);
 
+/** The entries of the list of encoders that a protocol uses, in either form; none if it has no list. */
+export function listedEncoders({ encoder: own }: FreeSettings, root: FreeSettings): readonly unknown[] {
+  const encoder = (isSettings(own) && own.kind === undefined ? undefined : own) ?? root.encoder;
+  const list = isSettings(encoder) ? encoder.of : encoder;
+  return Array.isArray(list) ? list : [];
+}
+
 /** Whether all encoders of a list can encode any text, and the first has a vocabulary. */
-function takesWords(encoder: unknown): boolean {
-  const list: unknown[] = isSettings(encoder) && Array.isArray(encoder.of) ? encoder.of : [];
+function takesWords(list: readonly unknown[]): boolean {
   const kinds = list.map((item) => (isSettings(item) ? item.kind : item));
   // A distilled table has the words of a sentence model.
   const networks = kinds.map((kind) => networkOf({ kind: kind === "distilled" ? "sentence" : String(kind) }));

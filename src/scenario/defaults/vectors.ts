@@ -8,7 +8,8 @@ import { builtInCatalogues } from "../built-in-catalogues.ts";
 import type { FreeSettings } from "../description.ts";
 import { parseQuantity, printQuantity } from "../quantity.ts";
 import type { FittedVectors } from "../resolved.ts";
-import { isSettings, sectionOf } from "../shape.ts";
+import { isSettings, sectionOf, valueAt, withValue } from "../shape.ts";
+import { listedEncoders } from "../short-forms.ts";
 import type { InvalidSetting, SettingPath } from "../value-error.ts";
 import {
   type Anchor,
@@ -119,7 +120,7 @@ export function anchorLevels(site: Site, deadbands: Map<string, WrittenDeadband>
 }
 
 /**
- * Sizes and packs the vectors of each row of Resonance with `level-hdc`.
+ * Packs the vectors of each row of Resonance, and sizes those of `level-hdc`.
  * @param deadbands the thresholds in the sensor's unit. One that the longest vector cannot resolve is replaced by the next wider one that it can
  * @param sizesWithinFrames by row, the most dimensions that cost no further frame
  */
@@ -140,6 +141,7 @@ export function deriveVectors(
       site.fill([...path, "vector"], "binary", "one bit holds each of this encoder's components");
     if (encodesLevels(encoder) && sectionOf(row.entry.alignment).with === "gateway")
       site.fill([...path, "vector"], "i8", "no denser packing carries a rotated vector");
+    if (aligns) deriveAlignedTexts(site, row);
     if (encoder.kind !== "level-hdc") continue;
     const deadband = deadbands.get(row.name);
     const scale = deadband && readScale(deadband, encoder);
@@ -171,6 +173,36 @@ export function deriveVectors(
     }
   }
   return { sizes, coarser };
+}
+
+/** The packings that carry 255 steps. `float32` has a form of its own. */
+const STEP_PACKINGS: readonly unknown[] = ["i8", "f16"];
+
+/**
+ * A map between two models' spaces adds its error to that of a ternary vector, so fewer texts are understood. Rotated copies of one encoder
+ * map exactly, and keep the shorter form.
+ */
+function deriveAlignedTexts(site: Site, { name, kind, entry }: Row): void {
+  const list = listedEncoders(entry, site.root);
+  const forms = list.map((member) => sectionOf(member).form ?? undefined);
+  const hasTexts = site.sensors.some(({ sensor }) => sensor.kind === "text");
+  if (!hasTexts || list.length < 2 || forms.some((form) => (form ?? "steps") !== "steps")) return;
+  const path = ["protocols", name];
+  const ownForm = sectionOf(entry.encoder).form ?? "steps";
+  if (ownForm !== "steps" || !STEP_PACKINGS.includes(entry.vector ?? "i8")) return;
+  // A row that is only its kind's name gets a mapping.
+  Object.assign(site.root, withValue(site.root, [...path, "kind"], kind));
+  site.fill([...path, "vector"], "i8", "it carries the 255 steps of aligned texts");
+  const reason = "fewer aligned texts are understood in the ternary form";
+  const own = entry.encoder;
+  const listPath = [...path, "encoder", ...(Array.isArray(own) ? [] : ["of"])];
+  if (valueAt(site.root, listPath) === undefined) {
+    if (forms.includes(undefined)) site.fill([...path, "encoder", "form"], "steps", reason);
+    return;
+  }
+  const members = list.map((member) => (typeof member === "string" ? { kind: member } : member));
+  Object.assign(site.root, withValue(site.root, listPath, members));
+  for (const at of members.keys()) site.fill([...listPath, at, "form"], "steps", reason);
 }
 
 /** Whether a `level-hdc` can equal a deadband: with its own size, or with one that is derived. */

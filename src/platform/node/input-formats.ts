@@ -21,21 +21,24 @@ function openLog(path: string, texts: ReadonlyMap<string, string | LogText>, fil
   return { log: typeof content === "string" ? toLogText(content) : content, sha256 };
 }
 
-/** What a written scenario leaves open about the columns of its sensor's log. A stored one is asked nothing. */
+/** What a written scenario leaves open about its sensor's log or recordings. A stored one is asked nothing. */
 export function askLogColumns(
   { written, settings }: Scenario,
   texts: ReadonlyMap<string, string | LogText>,
   files: readonly InputFile[],
 ): readonly Question[] {
-  const file = valueAt(settings.sensor, ["file"]);
-  if (written.resolved === true || !texts.has(file as string) || files.some(({ isSet }) => isSet)) return [];
-  const sensor = { ...sectionOf(written.sensor), file };
-  return (importers?.askColumns(sensor, (path) => openLog(path, texts, files)) ?? []).map(
-    ({ setting, text, choices }) => {
-      const path = ["sensor", setting];
-      return { path, text, answers: choices.map(({ name, about }) => ({ values: [[path, name]], comment: about })) };
-    },
-  );
+  const paths = [valueAt(settings.sensor, ["file"])].flat() as string[];
+  if (written.resolved === true || importers === undefined || !paths.every((path) => texts.has(path))) return [];
+  const sensor = { ...sectionOf(written.sensor), file: paths[0] };
+  const set = files.filter(({ isSet }) => isSet);
+  const questions =
+    set.length > 0
+      ? importers.sets!.ask(set, sensor)
+      : importers.askColumns(sensor, (path) => openLog(path, texts, files));
+  return questions.map(({ setting, text, choices }) => {
+    const path = ["sensor", setting];
+    return { path, text, answers: choices.map(({ name, about }) => ({ values: [[path, name]], comment: about })) };
+  });
 }
 
 /**

@@ -49,7 +49,7 @@ describe("a file in another code page gives its numbers and one warning, which n
         const row = (at: number) => `${at / 50},${Math.sin(at).toFixed(3)},${at < 400 ? "idle" : "Tür"}`;
         write(`set/${name}.csv`, table("time (s),x,state", 800, row), encoding);
       }
-      return openRecordings([join(temporary.folder, "set")], {}, temporary.folder);
+      return openRecordings([join(temporary.folder, "set")], { group: "file" }, temporary.folder);
     };
     expect([open("utf8"), open("latin1")].map(badLines)).toEqual([[], [402]]);
   });

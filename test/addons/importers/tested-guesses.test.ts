@@ -153,7 +153,7 @@ describe("times since boot", () => {
   it.each([...ODD, ["ns after 14 d", 1_209_600_000_000_000, 2e7], ["ms after 45 s", 45_000, 20]] as const)(
     "take their unit from the rate: %s",
     (_, first, step) => {
-      const { sensor, recordings } = describeRecordings([writeSet(first, step)], { rateHz: 50 })!;
+      const { sensor, recordings } = describeRecordings([writeSet(first, step)], { rateHz: 50, group: "file" })!;
       expect([sensor.resample, recordings.map(({ rateHz }) => rateHz)]).toEqual([undefined, [50, 50, 50, 50]]);
     },
   );
@@ -175,7 +175,10 @@ describe("times since boot", () => {
   });
 
   it("broken twin: hourly Unix times need none", () => {
-    expect(describeRecordings([writeSet(1_700_000_000, 3600)])!.sensor.rateHz).toBeCloseTo(1 / 3600, 4);
+    expect(describeRecordings([writeSet(1_700_000_000, 3600)], { group: "file" })!.sensor.rateHz).toBeCloseTo(
+      1 / 3600,
+      4,
+    );
   });
 
   it("are doubted in a log, until the unit is given", () => {

@@ -10,9 +10,11 @@ import { findNodeColumn } from "../../../input/log/find-node-column.ts";
 import { NONE } from "../../../input/log/log-hints.ts";
 import { UnitlessTimeError } from "../../../input/log/time-column.ts";
 import type { Importers, SensorColumnQuestion } from "../../addon.ts";
-import { isLineFormat } from "../../recordings/models/api.ts";
+import { isLineFormat, type SignalColumns } from "../../recordings/models/api.ts";
 import { holdsReadings } from "./column-content.ts";
 import { assignRoles } from "./column-roles.ts";
+import { findSignalTable } from "./detect-signal.ts";
+import { askTableGroup, leavesGroupOpen } from "./group-question.ts";
 import { findLogTable } from "./log-table.ts";
 
 /** The settings that name a log's columns, as written. */
@@ -32,10 +34,20 @@ const MAX_CHOICES = 12;
 /** By hash and settings: a sweep opens the same log for every job. */
 const asked = new BoundedCache<readonly SensorColumnQuestion[]>(64);
 
-/** A sensor with a `format` was drafted by `init`, or by somebody who knows the log, and is asked nothing. */
+/** A log with a `format` was drafted by `init`, or by somebody who knows it, and is asked nothing. */
 export const askColumns: Importers["askColumns"] = (sensor, open) => {
+  if (typeof sensor.file !== "string") return [];
+  const fileName = baseName(sensor.file);
+  if (leavesGroupOpen(sensor)) {
+    const { log, sha256 } = open(sensor.file);
+    const { channels, state, node } = sensor as unknown as SignalColumns;
+    return askOnce([sha256, fileName, channels, state, node], () => {
+      const table = findSignalTable(log, fileName, { channels, state });
+      return [(table && askTableGroup(table, fileName, { channels, state, node })) ?? []].flat();
+    });
+  }
   const key = VALUE_KEYS[String(sensor.kind)];
-  if (key === undefined || typeof sensor.file !== "string" || sensor.format !== undefined) return [];
+  if (key === undefined || sensor.format !== undefined) return [];
   const { log, sha256 } = open(sensor.file);
   const written = {
     timestamp: sensor.timestamp,
@@ -43,9 +55,13 @@ export const askColumns: Importers["askColumns"] = (sensor, open) => {
     node: sensor.node,
     event: sensor.event,
   } as WrittenColumns;
-  return asked.get(JSON.stringify([sha256, key, written]), () => {
+  return askOnce([sha256, key, written], () => findQuestions(log, fileName, key, written));
+};
+
+function askOnce(key: readonly unknown[], ask: () => readonly SensorColumnQuestion[]): readonly SensorColumnQuestion[] {
+  return asked.get(JSON.stringify(key), () => {
     try {
-      return findQuestions(log, baseName(sensor.file as string), key, written);
+      return ask();
     } catch (error) {
       if (error instanceof UnitlessTimeError) {
         const choices = Object.entries(error.answers!).map(([name, about]) => ({ name, about }));
@@ -56,7 +72,7 @@ export const askColumns: Importers["askColumns"] = (sensor, open) => {
       throw error;
     }
   });
-};
+}
 
 function findQuestions(log: LogText, fileName: string, key: string, written: WrittenColumns): SensorColumnQuestion[] {
   const logTable = findLogTable(log, fileName, { timestamp: written.timestamp });

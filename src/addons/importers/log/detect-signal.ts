@@ -49,7 +49,7 @@ export function detectSignal(
   try {
     rejectUnsupportedFormat(text.slice(0, 256), fileName);
     readTextPrefix(text.pieces(), fileName);
-    const table = findTable(text, fileName, settings);
+    const table = findSignalTable(text, fileName, settings);
     return table === undefined ? { format: undefined } : describeSignalTable(table, fileName, settings);
   } catch (error) {
     if (!(error instanceof LogError)) throw error;
@@ -71,7 +71,11 @@ export function rejectLongSignal(text: LogText, fileName: string): void {
 }
 
 /** The separator that yields most of the named columns wins. */
-function findTable(text: LogText, fileName: string, { channels, state }: SignalSettings): Table | undefined {
+export function findSignalTable(
+  text: LogText,
+  fileName: string,
+  { channels, state }: Pick<SignalSettings, "channels" | "state">,
+): Table | undefined {
   const sample = sampleLog(text);
   const isJson = JSON_OBJECT.test(sample.head);
   if (!isJson) rejectLongSignal(text, fileName);

@@ -4,12 +4,17 @@ import { resolve } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
 import { diagnosticText } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
+import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { quoted, quotedList, shortList } from "../../../../models/data/table/name-text.ts";
 import { LogError } from "../../../input/log/log-error.ts";
+import { NONE } from "../../../input/log/log-hints.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
+import type { SensorColumnQuestion } from "../../addon.ts";
 import { MAX_CHANNELS, type SignalRows } from "../../recordings/models/api.ts";
 import { rejectLongSignal } from "../log/detect-signal.ts";
+import { askTableGroup, GROUP, RECORDING } from "../log/group-question.ts";
+import { askSetGroup } from "./ask-group.ts";
 import {
   AmbiguousSetError,
   type RecordingHints,
@@ -19,13 +24,12 @@ import {
 import { NO_STATE } from "./edge-impulse.ts";
 import { findFalseChannels } from "./false-channels.ts";
 import { type ColumnRoles, inferColumns, type RisingColumn } from "./infer-columns.ts";
-import { findTestFolder, groupsByState, inferGroupPart, inferHeldOut, inferStatePart } from "./infer-labels.ts";
+import { findTestFolder, inferHeldOut, inferStatePart } from "./infer-labels.ts";
 import { inferRate } from "./infer-rate.ts";
 import { findTestFiles, joinSet, withChannels } from "./join-set.ts";
 import { LABEL, type Member } from "./members.ts";
 import { mixedUnitWarnings } from "./mixed-units.ts";
 import { isSet, nameSet, openSet } from "./open-set.ts";
-import { pathPart } from "./path-parts.ts";
 import type { ReadSettings, SampleTable } from "./sample-table.ts";
 import { ZIP } from "./set-files.ts";
 import { openTextTable } from "./text-table.ts";
@@ -46,7 +50,9 @@ export function describeRecordings(
   try {
     return describeSet(paths, hints);
   } catch (error) {
-    if (!(error instanceof LogError) || paths.length > 1 || !ZIP.test(paths[0]) || error.path === "file") throw error;
+    if (!(error instanceof LogError) || paths.length > 1 || !ZIP.test(paths[0])) throw error;
+    // An archive whose states are known holds no logs.
+    if (error.path === "file" || error.path === "group") throw error;
     const cure = `${error.expected}; or select one log, as in "${sources[0]}#${openSet(paths).members[0].name}"`;
     throw new LogError({ path: error.path, cause: error.found, cure });
   }
@@ -58,15 +64,39 @@ function describeTable(path: string, hints: RecordingHints): RecordingsDescripti
   if (opened === undefined) return undefined;
   const { text, table, roles } = opened;
   rejectLongSignal(text, name);
-  const state = hints.state ?? findStateColumn(roles, hints, name);
-  if (state === undefined && hints.labels === undefined) {
+  const questions: LogError[] = [];
+  const state = orAsk(questions, "state", () => {
+    const named = hints.state ?? findStateColumn(roles, hints, name);
+    if (named !== undefined || hints.labels !== undefined) return named;
     const cure = `Name one of ${quotedList(table.columns)} with --state, or give --labels FILE`;
     throw new LogError({ path: "state", cause: `No column of ${name} is named like a state`, cure });
-  }
-  const settings = readSettings(roles, state, hints, name);
-  const { rows, ...described } = describeRows(table.read, settings, roles, hints, name);
+  });
+  const ofGroup =
+    roles.group === undefined ? askTableGroup(table.sample!(), name, { channels: hints.channels, state }) : undefined;
+  const settings = orAsk(questions, "rate", () => readSettings(roles, state, hints, name));
+  if (ofGroup !== undefined) throw new AmbiguousSetError([...questions, toFlagQuestion(ofGroup)], [{ ...table, name }]);
+  if (questions.length > 0) throw questions[0];
+  const { rows, ...described } = describeRows(table.read, settings!, roles, hints, name);
   const notes = [...described.notes, ...mixedUnitWarnings(rows, name).map(diagnosticText)];
   return withSplit({ ...described, notes }, roles.group, inferHeldOut(described.recordings));
+}
+
+/** Returns what is inferred, or adds the error of this setting to the questions. */
+function orAsk<Result>(questions: LogError[], setting: string, infer: () => Result): Result | undefined {
+  try {
+    return infer();
+  } catch (error) {
+    if (!(error instanceof LogError) || error.path !== setting) throw error;
+    questions.push(error);
+    return undefined;
+  }
+}
+
+function toFlagQuestion({ setting, text, choices }: SensorColumnQuestion): LogError {
+  const options = choices.map(({ name, about }) => `${shellCommand(`--${setting}`, name)} (${about})`);
+  const cure = `Choose ${options.slice(0, -1).join(", ")} or ${options.at(-1)}`;
+  const answers = Object.fromEntries(choices.map(({ name, about }) => [name, about]));
+  return new LogError({ path: setting, cause: text.replace(/\.$/u, ""), cure, answers });
 }
 
 function openTable(path: string, hints: RecordingHints) {
@@ -103,26 +133,26 @@ function describeSet(paths: readonly string[], hints: RecordingHints): Recording
   const fitting = withChannels(set.members, roles.channels);
   const files = fitting.map((member) => member.name);
   const questions: LogError[] = [];
-  const orAsk = <Result>(setting: string, infer: () => Result): Result | undefined => {
-    try {
-      return infer();
-    } catch (error) {
-      if (!(error instanceof LogError) || error.path !== setting) throw error;
-      questions.push(error);
-      return undefined;
-    }
-  };
-  const state = orAsk("state", () => {
+  const state = orAsk(questions, "state", () => {
     const named = hints.state ?? findStateColumn(roles, hints, name);
     // Without files, reading names the missing channel.
     if (hints.labels !== undefined || files.length === 0) return named;
     return named ?? (fitting.some(({ labels }) => labels) ? LABEL : inferStatePart(files, hints.group, name));
   });
+  const ofGroup =
+    roles.group === undefined ? askSetGroup(fitting, name, { channels: hints.channels, state }) : undefined;
+  const choices = ofGroup?.choices.map((choice) => choice.name) ?? [];
+  const hasGroupColumn = choices.some((choice) => choice !== "file" && (GROUP.test(choice) || RECORDING.test(choice)));
+  const split = roles.group === undefined && !hasGroupColumn ? findOwnSplit(fitting) : undefined;
+  const group = roles.group ?? (split === undefined && choices.length === 1 ? NONE : "file");
+  if (split === undefined && choices.length > 1) questions.push(toFlagQuestion(ofGroup!));
   // Reading takes long, and raises no further question if the rate is known.
   if (questions.length > 0 && ((roles.time === "known" && !roles.uptime) || hints.rateHz !== undefined))
     throw new AmbiguousSetError(questions, fitting);
   const read = (settings: ReadSettings) => joinSet(set, settings, name).rows;
-  const found = orAsk("rate", () => describeRows(read, readSettings(roles, state, hints, name), roles, hints, name));
+  const found = orAsk(questions, "rate", () =>
+    describeRows(read, readSettings({ ...roles, group }, state, hints, name), roles, hints, name),
+  );
   if (found === undefined || questions.length > 0) throw new AmbiguousSetError(questions, fitting);
 
   const { sensor, recordings } = found;
@@ -134,24 +164,22 @@ function describeSet(paths: readonly string[], hints: RecordingHints): Recording
     );
   if (state === LABEL && set.members.some(({ labels }) => labels?.some(({ label }) => label === NO_STATE)))
     notes.push(`Recordings labelled ${quoted(NO_STATE)} have no known state, and are not scored.`);
-  const described = { sensor, recordings, notes };
-  if ((roles.group ?? roles.node) !== undefined) return withSplit(described, roles.group, inferHeldOut(recordings));
-  const names = new Set(recordings.map((recording) => recording.name));
-  const testFolder = findTestFolder([...names]);
-  const testFiles = findTestFiles(fitting.filter((member) => names.has(member.name)));
-  if (testFolder !== undefined && testFiles.every((file) => file.startsWith(testFolder)))
-    return withSplit(described, "file", [testFolder]);
-  if (testFiles.length > 0) {
-    notes.push("The files of the category testing in info.labels are held out.");
-    return withSplit(described, "file", testFiles);
-  }
-  const fileCounts = Array.from(groupsByState(recordings).values(), ({ size }) => size);
-  const isOneEach = 2 * fileCounts.filter((count) => count === 1).length >= Math.max(1, fileCounts.length);
-  if (isOneEach && recordings.length > 1)
+  if (split?.isByCategory) notes.push("The files of the category testing in info.labels are held out.");
+  if (group === NONE && roles.group === undefined)
     notes.push("At least half of the states have only one file, so all files form one group.");
-  const group = isOneEach ? "none" : (inferGroupPart(recordings) ?? "file");
-  const grouped = recordings.map((recording) => ({ ...recording, group: pathPart(recording.name, group)! }));
-  return withSplit({ ...described, recordings: grouped }, group, inferHeldOut(grouped));
+  const groups = new Set(recordings.map((recording) => recording.group));
+  // A file that lacks a column is not read.
+  const heldOut = split?.heldOut.filter((entry) => !split.isByCategory || groups.has(entry));
+  return withSplit({ sensor, recordings, notes }, group, heldOut?.length ? heldOut : inferHeldOut(recordings));
+}
+
+/** The files that a set marks for testing, by their folder or by Edge Impulse's category. */
+function findOwnSplit(members: readonly Member[]) {
+  const folder = findTestFolder(members.map(({ name }) => name));
+  const files = findTestFiles(members);
+  if (folder !== undefined && files.every((file) => file.startsWith(folder)))
+    return { heldOut: [folder], isByCategory: false };
+  return files.length > 0 ? { heldOut: files, isByCategory: true } : undefined;
 }
 
 /** The first file with the commonest columns, among those that have the columns which the flags name. */
@@ -268,10 +296,7 @@ function withSplit(
   heldOut: readonly string[] | undefined,
 ): RecordingsDescription {
   const groups = [...new Set(recordings.map((recording) => recording.group))];
-  const source =
-    group === "file"
-      ? "Each file is a group; if several share a person or machine, name that with --group."
-      : `Groups (--group ${group ?? sensor.node}): ${shortList(groups)}.`;
+  const source = `Groups (--group ${group ?? sensor.node}): ${shortList(groups)}.`;
   const note =
     groups.length === 1 ? "With one group only (--group), training and test data are blocks of time." : source;
   return { sensor: { ...sensor, group, heldOut }, recordings, notes: [...notes, note] };

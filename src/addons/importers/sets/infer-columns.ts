@@ -3,6 +3,7 @@
 import type { Column } from "../../../input/log/column.ts";
 import { findUnitlessTime, isMonotonic, medianStep, parseRowTimes } from "../../../input/log/time-column.ts";
 import { findTimeOfAnyDate } from "../log/detect-signal.ts";
+import { GROUP, hasLastingLabels, holdsLabels, RECORDING } from "../log/group-question.ts";
 import { withWordBreaks } from "../log/word-breaks.ts";
 import type { RecordingHints } from "./description.ts";
 import type { SampleTable } from "./sample-table.ts";
@@ -10,8 +11,6 @@ import type { SampleTable } from "./sample-table.ts";
 /** Names of a column of states. */
 export const STATE =
   /^(?:state|label|class|activity|gesture|condition|fault|anomaly|target)(?:[ _]?(?:id|name|label|type))?$/i;
-const GROUP = /^(?:group|subject|person|user|participant|speaker|machine|device|node|sensor)(?:[ _]?(?:id|name))?$/i;
-const RECORDING = /^(?:run|recording|trial|experiment|session|series|file)(?:[ _]?(?:id|name))?$/i;
 const BOOKKEEPING = /^(?:id|index|__index_level_\d+__|unnamed: 0|change_?point|seconds_elapsed|time|timestamp)$/i;
 /** Our choice: a signal does not rise in so many consecutive rows by chance, but a counter does. */
 const COUNTER_ROWS = 20;
@@ -19,8 +18,6 @@ const COUNTER_ROWS = 20;
 const MAX_STEP_US = { oneChannel: 0.11e6, several: 1.1e6 };
 /** Our choice: larger steps are neither seconds nor milliseconds of a signal. */
 const MAX_UNITLESS_STEP = 950;
-/** Our choice: states that last fewer rows fill no window. */
-const MIN_STATE_ROWS = 16;
 
 /** A column of rising numbers, and their usual step. */
 export interface RisingColumn {
@@ -66,10 +63,8 @@ export function inferColumns(
     };
   const free = names.filter((name) => name !== hints.state && name !== hints.group && !hints.channels?.includes(name));
   const columns = table.columns.filter(({ index }) => free.includes(names[index]));
-  const isLabel = ({ cells }: Column) =>
-    !cells.some((cell) => /^-?\d*[.,]\d*[1-9]/.test(cell)) && 2 * new Set(cells).size <= cells.length;
   const named = (pattern: RegExp) =>
-    columns.filter((column) => pattern.test(column.name) && isLabel(column)).map(({ name }) => name);
+    columns.filter((column) => pattern.test(column.name) && holdsLabels(column.cells)).map(({ name }) => name);
   const states = named(STATE);
   const groups = named(GROUP);
   const nodes = named(RECORDING);
@@ -89,7 +84,7 @@ export function inferColumns(
   const stepUs = known ? medianStep(parseRowTimes(table.columns, known)) : 0;
   const isFrequent = channels.length > 0 && stepUs <= MAX_STEP_US[channels.length > 1 ? "several" : "oneChannel"];
   // Sentences that last as states do only describe them.
-  const isLog = rest.some((column) => holdsSentences(column) && !hasLastingStates(column));
+  const isLog = rest.some((column) => holdsSentences(column) && !hasLastingLabels(column.cells));
   const counters = rest.filter(isCounter).map(toRising);
   const counted = known?.isDoubtful ? known.columns[0] : unitless;
   const uptime = counted && toRising(counted);
@@ -98,11 +93,12 @@ export function inferColumns(
     slowEpoch: known?.isUnitGuessed && stepUs > MAX_STEP_US.oneChannel ? known.name : undefined,
     rising: counters.find(({ step }) => step !== 1),
     isLabelledSignal:
-      isFrequent && !isLog && columns.some((column) => states.includes(column.name) && hasLastingStates(column)),
+      isFrequent && !isLog && columns.some((column) => states.includes(column.name) && hasLastingLabels(column.cells)),
     channels,
     states,
     node: nodes[0],
-    group: hints.group ?? groups[0],
+    // Under any other heading, such as `sensor`, one person may have several values.
+    group: hints.group ?? groups.find((name) => name.toLowerCase() === "group"),
     time: known ? "known" : unitless ? "unitless" : "none",
     unused: rest.map(({ index }) => names[index]).filter((name) => !channels.includes(name)),
   };
@@ -115,11 +111,6 @@ function holdsSentences({ kind, cells }: Column): boolean {
   if (kind !== "text") return false;
   const sentences = cells.filter((cell) => withWordBreaks(cell).split(/\s+/).length >= 3);
   return sentences.length * 2 > cells.length && new Set(sentences).size > 1;
-}
-
-function hasLastingStates({ cells }: Column): boolean {
-  const runs = cells.filter((cell, row) => cell !== cells[row - 1]).length;
-  return new Set(cells.filter((cell) => cell !== "")).size > 1 && cells.length >= MIN_STATE_ROWS * runs;
 }
 
 function isCounter({ cells }: Column): boolean {

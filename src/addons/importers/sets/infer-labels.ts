@@ -1,4 +1,4 @@
-/** Infers states and groups from the paths of recordings, and a split that has each state on both sides. */
+/** Infers states and possible groups from the paths of recordings, and a split that has each state on both sides. */
 import { quoted, shortList } from "../../../../models/data/table/name-text.ts";
 import { selectHeldOut } from "../../../../models/sensor/signal/signal-sensor.ts";
 import { LogError } from "../../../input/log/log-error.ts";
@@ -15,9 +15,12 @@ const countDistinct = (values: readonly unknown[]) => new Set(values).size;
 const countPairs = (a: readonly string[], b: readonly string[]) =>
   countDistinct(a.map((label, at) => `${label}/${b[at]}`));
 
+/** A part of the paths, with its value in each. */
+type PathValues = readonly [part: string, values: readonly string[]];
+
 /** The parts of the paths that may be labels. Of those that divide the files alike, the first is kept. */
-function labelParts(paths: readonly string[]): readonly (readonly [part: string, values: readonly string[]])[] {
-  const parts: [string, readonly string[]][] = [];
+function labelParts(paths: readonly string[]): readonly PathValues[] {
+  const parts: PathValues[] = [];
   for (const [part, values] of varyingPathParts(paths)) {
     // A number in a name counts trials, unless it comes first and more follows.
     const mayBeNumber = part.startsWith("folder") || (part === "name:1" && pathPart(paths[0], "name:2") !== undefined);
@@ -87,15 +90,24 @@ function isSameDivision(a: readonly string[], b: readonly string[]): boolean {
   return countDistinct(a) === countDistinct(b) && countPairs(a, b) === countDistinct(a);
 }
 
-/** Finds a part of the paths that occurs with most states, as a person or machine does. */
-export function inferGroupPart(recordings: readonly RecordingSummary[]): string | undefined {
-  const states = recordings.map((recording) => recording.states.join());
-  return labelParts(recordings.map(({ name }) => name)).find(([, values]) => {
-    if (values.every((value) => NUMBERED_GROUP.test(value))) return true;
-    return (
-      countDistinct(states) > 1 && 4 * countPairs(values, states) >= 3 * countDistinct(values) * countDistinct(states)
-    );
-  })?.[0];
+/**
+ * The parts of the paths that join some files, each division once. Those come first that occur with most states, as a person or machine
+ * does.
+ */
+export function listGroupParts(files: readonly Pick<RecordingSummary, "name" | "states">[]): readonly PathValues[] {
+  const paths = files.map(({ name }) => name);
+  const states = files.map((file) => file.states.join());
+  const likely = labelParts(paths).filter(
+    ([, values]) =>
+      values.every((value) => NUMBERED_GROUP.test(value)) ||
+      (countDistinct(states) > 1 &&
+        4 * countPairs(values, states) >= 3 * countDistinct(values) * countDistinct(states)),
+  );
+  const parts: PathValues[] = [];
+  for (const [part, values] of [...likely, ...varyingPathParts(paths)])
+    if (countDistinct(values) < paths.length && !parts.some(([, other]) => isSameDivision(values, other)))
+      parts.push([part, values]);
+  return parts;
 }
 
 /** The folder of test data, if the set comes with a split. */
@@ -107,7 +119,7 @@ export function findTestFolder(paths: readonly string[]): string | undefined {
 }
 
 /** The groups in which each state occurs. */
-export function groupsByState(recordings: readonly RecordingSummary[]): ReadonlyMap<string, ReadonlySet<string>> {
+function groupsByState(recordings: readonly RecordingSummary[]): ReadonlyMap<string, ReadonlySet<string>> {
   const groups = new Map<string, Set<string>>();
   for (const { states, group } of recordings)
     for (const state of states) groups.set(state, (groups.get(state) ?? new Set()).add(group));

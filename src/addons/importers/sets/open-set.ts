@@ -3,13 +3,16 @@ import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
+import { SettingError } from "../../../../models/base/setting-error.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { LogError, wrapAsLogError } from "../../../input/log/log-error.ts";
 import { fileBytesAt } from "../../../platform/node/text-file.ts";
-import type { RecordingSets } from "../../addon.ts";
+import type { RecordingSets, SensorColumnQuestion } from "../../addon.ts";
+import { type GroupRoles, leavesGroupOpen } from "../log/group-question.ts";
 import { holdsTable } from "../packed/zip.ts";
+import { askSetGroup } from "./ask-group.ts";
 import { isEdgeImpulse } from "./edge-impulse.ts";
-import { joinSet } from "./join-set.ts";
+import { joinSet, withChannels } from "./join-set.ts";
 import { type OpenedSet, openMembers } from "./members.ts";
 import { mixedUnitWarnings } from "./mixed-units.ts";
 import type { ReadSettings } from "./sample-table.ts";
@@ -19,10 +22,26 @@ import { isWav } from "./waveform.ts";
 /** By paths, sizes and times of change: a sweep opens its set for every job. */
 const hashes = new BoundedCache<string>(256);
 const archives = new BoundedCache<boolean>(256);
+const asked = new BoundedCache<readonly SensorColumnQuestion[]>(64);
 
 export const recordingSets: RecordingSets = {
   hash: (path) => orUnreadable([path], () => (isSet(path) ? hashFiles(listDiskFiles([path])) : undefined)),
   list: (path) => listDiskFiles([path]).map(({ disk }) => disk!.path),
+  ask(files, sensor) {
+    if (!leavesGroupOpen(sensor)) return [];
+    const { channels = [], labels } = sensor as GroupRoles & Pick<ReadSettings, "labels">;
+    const paths = files.map(({ absolute }) => absolute);
+    return asked.get(JSON.stringify([files, sensor]), () => {
+      try {
+        const members = withChannels(openSet(paths, labels).members, channels);
+        return [askSetGroup(members, nameSet(paths), sensor) ?? []].flat();
+      } catch (error) {
+        // The sensor reads the set next, and names what is wrong with it.
+        if (error instanceof SettingError) return [];
+        throw error;
+      }
+    });
+  },
   read(paths, settings: ReadSettings) {
     const { rows, diagnostics } = joinSet(openSet(paths, settings.labels), settings, nameSet(paths));
     return { rows, diagnostics: [...diagnostics, ...mixedUnitWarnings(rows, nameSet(paths))] };

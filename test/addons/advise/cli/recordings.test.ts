@@ -28,7 +28,7 @@ const set = join(root, "set");
 const json = async (...words) => JSON.parse((await called(...words, "--json")).stdout);
 
 it("lists recordings, groups and states", async () => {
-  const { recordings, groups, states } = await json("inspect", set);
+  const { recordings, groups, states } = await json("inspect", set, "--group", "file");
   expect(recordings).toMatchObject(Array(6).fill({ rateHz: 20, durationS: 10 }));
   expect(groups).toHaveLength(6);
   expect(states).toEqual(["calm", "rough"].map((name) => ({ name, training: 18, heldOut: 9 })));
@@ -37,7 +37,7 @@ it("lists recordings, groups and states", async () => {
 it("goes from a folder to a conclusion in two commands, and leaves another model alone", async () => {
   write("study-model.json", ["of other recordings"]);
   const study = join(root, "study.yaml");
-  const { sensor, protocols } = parse((await json("init", set, "--out", study)).scenario);
+  const { sensor, protocols } = parse((await json("init", set, "--group", "file", "--out", study)).scenario);
   expect(sensor.channels).toEqual([CHANNEL]);
   const { conclusion } = await json(
     "sweep",

@@ -20,17 +20,18 @@ import {
 const infer = (files: Files, hints: RecordingHints = {}, path = ".") =>
   describeRecordings([join(writeFolder(files), path)], hints);
 const named = (names: string) => filesOf(names.split(" "), ".csv", csv);
+const BY_FILE = { group: "file" };
 const CROSSED = "ann/walk_1 ann/sit_1 bob/walk_1 bob/sit_1";
 
 describe("describing recordings", () => {
   it.each([
-    [TRIALS.join(" "), {}, { state: "folder", group: "file", rateHz: 50, channels: ["x"], resample: undefined }],
-    ["Walk1-2025 Walk2-2025 Sit1-2025 Sit_2-2025", {}, { state: "name", group: "file" }],
-    ["s1/walk s1/sit s2/walk s2/sit", {}, { state: "name:1", group: "folder" }],
-    ["a/t1 a/t2 b/t1 b/t2", {}, { state: "folder", group: "file" }],
+    [TRIALS.join(" "), BY_FILE, { state: "folder", group: "file", rateHz: 50, channels: ["x"], resample: undefined }],
+    ["Walk1-2025 Walk2-2025 Sit1-2025 Sit_2-2025", BY_FILE, { state: "name", group: "file" }],
+    ["s1/walk s1/sit s2/walk s2/sit", { group: "folder" }, { state: "name:1", group: "folder" }],
+    ["a/t1 a/t2 b/t1 b/t2", BY_FILE, { state: "folder", group: "file" }],
     ["idle wave", {}, { state: "name:1", group: "none" }],
     ["train/a/1 train/b/2 test/a/3 test/b/4", {}, { state: "folder", heldOut: ["test/"] }],
-    [CROSSED, { state: "name" }, { state: "name", group: "folder" }],
+    [CROSSED, { state: "name", group: "folder" }, { state: "name", group: "folder" }],
     [CROSSED, { group: "folder" }, { state: "name:1", group: "folder" }],
   ])("infers settings that load for %s %j", (names, hints, expected) => {
     const { sensor } = infer(named(names), hints)!;
@@ -52,10 +53,10 @@ describe("describing recordings", () => {
 
   it("asks all questions at once, while inspect lists the files", () => {
     const folder = writeFolder(filesOf(CROSSED.split(" "), ".csv", (values) => values.join("\n")));
-    expect(() => describeRecordings([folder])).toThrow(/--state.*--rate/);
+    expect(() => describeRecordings([folder])).toThrow(/--state.*--group.*--rate/);
     expect(inspectFiles([folder], {}, {}).data).toMatchObject({
       files: Array(4).fill({ columns: ["column 1"] }),
-      undecided: [{ flag: "--state" }, { flag: "--rate" }],
+      undecided: [{ flag: "--state" }, { flag: "--group" }, { flag: "--rate" }],
     });
   });
 
@@ -65,11 +66,11 @@ describe("describing recordings", () => {
       ["time (s),x,door,seq,battery,code,state", ...values.map(row)].join("\n"),
     );
     for (const path of [".", "ok/trial-1.csv"]) {
-      const { sensor, notes } = infer(files, {}, path)!;
+      const { sensor, notes } = infer(files, path === "." ? BY_FILE : {}, path)!;
       expect(sensor.channels).toEqual(["x", "door"]);
       expect(notes.join()).toMatch(/seq.*battery.*code/);
     }
-    expect(infer(files, { channels: ["x", "code"] })!.sensor.channels).toEqual(["x", "code"]);
+    expect(infer(files, { ...BY_FILE, channels: ["x", "code"] })!.sensor.channels).toEqual(["x", "code"]);
   });
 
   it.each([
@@ -85,12 +86,15 @@ describe("describing recordings", () => {
 
   it("trains on the only group of a state", () => {
     const heldOut = (rare: string) =>
-      infer(named(`s1/walk s1/sit s2/walk s2/sit s3/walk s3/sit ${rare}/fall`))!.sensor.heldOut;
+      infer(named(`s1/walk s1/sit s2/walk s2/sit s3/walk s3/sit ${rare}/fall`), { group: "folder" })!.sensor.heldOut;
     expect([heldOut("s1"), heldOut("s2")]).toEqual([["s2"], undefined]);
   });
 
   it("measures each recording's rate", () => {
-    const { sensor, recordings } = infer({ ...named(TRIALS.join(" ")), "ok/trial-0.csv": csv(noise(9), 200) })!;
+    const { sensor, recordings } = infer(
+      { ...named(TRIALS.join(" ")), "ok/trial-0.csv": csv(noise(9), 200) },
+      BY_FILE,
+    )!;
     expect(sensor).toMatchObject({ rateHz: 50, resample: true });
     expect(recordings[0]).toMatchObject({ name: "ok/trial-0.csv", states: ["ok"], rateHz: 200, durationS: 0.2 });
   });
@@ -150,7 +154,7 @@ describe("describing recordings", () => {
         "Annotation.csv": "",
       }),
     );
-    expect(infer(files)!.sensor).toMatchObject({ channels: ["Accelerometer.x"], state: "folder", rateHz: 50 });
+    expect(infer(files, BY_FILE)!.sensor).toMatchObject({ channels: ["Accelerometer.x"], state: "folder", rateHz: 50 });
     expect(readSet(writeFolder(files), { channels: ["Gyroscope.x"] })).toMatchObject({
       samples: TRIALS.flatMap((_, at) => noise(at)),
       skipped: undefined,

@@ -63,6 +63,7 @@ export function openSet(folder: string, settings: object = {}) {
     rate: "50 Hz",
     window: "0.2 s",
     state: "folder",
+    group: "file",
     ...settings,
   };
   const text = JSON.stringify({ title: "set", topology: { kind: "line" }, sensor, protocols: { mqtt: null } });

@@ -26,6 +26,8 @@ export const INCOMPLETE = -2;
 export const NO_LABEL = /^(?:|-|\?|#?n\/?a|nan|null|\\n)$/i;
 
 const NO_COLUMN = -2;
+/** The value of `group` that puts all recordings into one. */
+const ONE_GROUP = "none";
 
 /** Samples are stored in blocks of 2^14 rows, so that they are never copied. */
 const BLOCK_BITS = 14;
@@ -173,7 +175,10 @@ class SignalRowReader {
         hint: `For a table of labelled intervals, write labels: ${columns.state} instead.`,
       });
     this.#state = find("state", columns.state);
-    this.#group = find(columns.group === undefined ? "node" : "group", columns.group ?? columns.node);
+    this.#group =
+      columns.group === ONE_GROUP && !names.includes(ONE_GROUP)
+        ? NO_COLUMN
+        : find(columns.group === undefined ? "node" : "group", columns.group ?? columns.node);
     this.#node = columns.node === undefined ? this.#group : find("node", columns.node);
     const timeNames = columns.timestamp === undefined ? [] : splitNames(columns.timestamp, names);
     this.#times = timeNames.map((name) => find("timestamp", name));
@@ -192,7 +197,8 @@ class SignalRowReader {
     // Spreadsheets save empty rows as separators only.
     if (missing >= 0 && cells.every((cell) => cell.trim() === "")) return;
     const name = this.#node === NO_COLUMN ? this.#fileName : cellAt(cells, this.#node);
-    const group = this.#group === this.#node ? name : cellAt(cells, this.#group);
+    const group =
+      this.#group === this.#node ? name : this.#group === NO_COLUMN ? this.#fileName : cellAt(cells, this.#group);
     if (name === "" || group === "") missing = name === "" ? this.#node : this.#group;
     else this.#recording = this.#recordingIndex(name, group, line);
     if (this.#times.length > 0) {

@@ -62,7 +62,7 @@ const parameters = describe({
   group: {
     type: "text",
     optional: true,
-    doc: `Column by which training and test data are split, such as the person or machine. ${PATH_PARTS} Default: each recording is a group. A single group is split into blocks of time.`,
+    doc: `Column by which training and test data are split, such as the person or machine. ${PATH_PARTS} file makes each file a group, and none all of them one, which is split into blocks of time. With several recordings, it is asked for, unless heldOut names them.`,
   },
   state: {
     type: "text",

@@ -32,6 +32,7 @@ import {
 } from "../../platform/node/scenario-file.ts";
 import { withSetupErrors as atSetting } from "../../run/base/setup-error.ts";
 import { buildSensor } from "../../run/site/sensor.ts";
+import type { LoadResult } from "../../scenario/load.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { sampleCells } from "../../scenario/sweep/cells.ts";
 import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
@@ -87,7 +88,8 @@ export function planModels(request: Request, scenarios: readonly Scenario[], isW
 }
 
 /** The scenario as `run` sees it, and one for each swept value. */
-export function loadScenarios({ file, text, set }: Request): readonly Scenario[] {
+export function loadScenarios(request: Request): readonly Scenario[] {
+  const { file, text, set } = request;
   const read = text === undefined ? readScenario(file) : ({ ok: true, bytes: text } as const);
   const sweep = read.ok ? loadSweep(read.bytes, { file, set }) : read;
   if (!sweep.ok) throw new ScenarioError(sweep.problems);
@@ -95,7 +97,17 @@ export function loadScenarios({ file, text, set }: Request): readonly Scenario[]
   // Values listed in --set replace the file's, whose model must then stay as it is.
   const asWritten = singleValueOverrides(set).length === set.length ? [sweep.scenario({})] : [];
   // A scenario may be complete only with its swept values.
-  return [...asWritten, ...cells].flatMap((loaded) => (loaded.ok ? [loaded.scenario] : []));
+  const sweepsSensor = cells.some((cell) => asWritten.some((written) => sensorText(cell) !== sensorText(written)));
+  const complete = asWritten.filter((loaded) => !sweepsSensor || !isAsked(loaded, request));
+  return [...complete, ...cells].flatMap((loaded) => (loaded.ok ? [loaded.scenario] : []));
+}
+
+const sensorText = (loaded: LoadResult): string => JSON.stringify(loaded.ok && loaded.scenario.settings.sensor);
+
+/** The questions about recordings come up only once their files are opened. */
+function isAsked(loaded: LoadResult, request: Request): boolean {
+  const opened = openLoaded(loaded, request);
+  return !opened.ok && opened.problems.some(({ question }) => question !== undefined);
 }
 
 function sensorOf({ scenario, text }: OpenedScenario): Sensor {

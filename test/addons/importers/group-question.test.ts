@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { AmbiguousSetError, describeRecordings } from "../../../src/addons/importers/api.ts";
+import { loadScenarios } from "../../../src/features/train/plan.ts";
 import { completeRefusal } from "../../../src/platform/node/refusal.ts";
 import { openScenarioText } from "../../../src/platform/node/scenario-file.ts";
 import { buildSensor } from "../../../src/run/site/sensor.ts";
@@ -96,6 +97,12 @@ describe("the question about groups", () => {
     const byFile = groupsOf(folder, { group: "file" });
     expect(groupsOf(folder, { heldOut: ["a/1.csv", "b/3.csv"] })).toEqual(byFile);
     expect(groupsOf(folder, {}, { resolved: true })).toEqual(byFile);
+  });
+
+  it("is answered by a sweep, also for training", () => {
+    const sweep = { "sensor.group": ["file", "none"] };
+    const { request } = open(writeFolder(named("a/1 a/2 b/3 b/4")), {}, { sweep });
+    expect(loadScenarios(request).map(({ settings }) => settings.sensor.group)).toEqual(["file", "none"]);
   });
 
   it("comes in one refusal with the others", () => {

@@ -69,5 +69,5 @@ export const results = Command.make(
 ).pipe(Command.withDescription("List every result of a sweep: settings, seed, protocol and all metrics"));
 
 function repeatsNote(rows: number): string {
-  return `Repeated rows: ${rows}. A simulation is listed in every cell that it applies to, so standard errors over these rows are too small. Use --distinct, or the column "simulation".`;
+  return `Repeated rows: ${rows}. A simulation is listed in every cell that it applies to, and --distinct lists it once. For a standard error over several cells, average each seed's rows first.`;
 }

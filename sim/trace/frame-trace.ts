@@ -29,6 +29,8 @@ const MAC_FRAME: RowLabel = { text: "MAC frame" };
 /** A frame's label and its packet's. Only faults send frames that belong to no packet. */
 const INJECTED: { readonly packet?: RowLabel; readonly label: RowLabel } = { label: { text: "injected frame" } };
 
+type QueuedFrame = typeof INJECTED & { readonly row: number; isHeld?: true };
+
 export class FrameTrace {
   readonly packets: PacketLabels;
   private readonly trace: Trace;
@@ -38,7 +40,7 @@ export class FrameTrace {
   private readonly copiesKind: number;
   private readonly outcomeKinds: ReadonlyMap<FrameOutcome, number>;
   /** Per frame object and node: its latest queuing. */
-  private readonly queued = new WeakMap<Uint8Array, Map<number, typeof INJECTED & { readonly row: number }>>();
+  private readonly queued = new WeakMap<Uint8Array, Map<number, QueuedFrame>>();
   private readonly packetByToken = new Map<number, RowLabel | undefined>();
   /** By node: the frame that its own MAC has handed to the transceiver. */
   private readonly ownMacFrames: ({ readonly row: number; readonly name: string | undefined } | undefined)[] = [];
@@ -104,12 +106,16 @@ export class FrameTrace {
     const { trace } = this;
     return {
       frameArrived: (node, frame, from) => {
-        this.packets.arriving = this.queued.get(frame)?.get(from)?.packet;
-        // A LoRaWAN gateway may get an uplink that only another has received.
-        const row = this.receivedRows[node];
-        const isOwn = row !== NO_ROW && (!this.linkLayer?.sharedMedium || row > this.onAirRows[from]);
-        this.withCause(isOwn ? row : this.onAirRows[from], () => inner.frameArrived(node, frame, from));
+        const queued = this.queued.get(frame)?.get(from);
+        this.packets.arriving = queued?.packet;
+        const cause = queued?.isHeld ? trace.currentEvent : this.receptionRow(node, from);
+        this.withCause(cause, () => inner.frameArrived(node, frame, from));
         this.packets.arriving = undefined;
+      },
+      frameHeld: (node, frame, from, schedule) => {
+        const queued = this.queued.get(frame)?.get(from);
+        if (queued !== undefined) queued.isHeld = true;
+        this.withCause(this.receptionRow(node, from), schedule);
       },
       echoArrived: (node) => this.withCause(this.receivedRows[node], () => inner.echoArrived(node)),
       sendEnded: (node, token, outcome, transmissions) => {
@@ -138,6 +144,12 @@ export class FrameTrace {
       beforeLoadChange: (node) => inner.beforeLoadChange(node),
       afterLoadChange: (node) => inner.afterLoadChange(node),
     };
+  }
+
+  /** A node's reception of the last frame from a sender, or that frame's transmission if no reception was recorded. */
+  private receptionRow(node: number, from: number): number {
+    const row = this.receivedRows[node];
+    return row !== NO_ROW && (!this.linkLayer?.sharedMedium || row > this.onAirRows[from]) ? row : this.onAirRows[from];
   }
 
   private recordQueued(node: number, to: number, frame: Uint8Array, token: number): number {

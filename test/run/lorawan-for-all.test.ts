@@ -52,6 +52,28 @@ describe.each(["mqtt", "send-all", "resonance", "mqtt-sn", "coap"])("%s on LoRaW
   });
 });
 
+describe("the 200 ms in which a server collects an uplink's copies", () => {
+  /** The usual latency less the mean airtime of a frame, which is an uplink's once the clients have connected. */
+  function waitS(entry: string, radio: string, nodes = ""): number {
+    const { latencyS, airtimeS, framesOnAir } = metricsOf(entry, { radio, nodes });
+    return latencyS!.p50 - airtimeS / framesOnAir;
+  }
+  const ROWS = ["lorawan", "mqtt", "send-all", "resonance", "mqtt-sn", "coap"];
+
+  it.each(ROWS)("delay %s once, in either class and with any number of gateways", (entry) => {
+    expect(waitS(entry, "preset: DR5")).toBeCloseTo(0.2, 1);
+    expect(waitS(entry, "preset: DR5, listening: always-on", "gateways: 2")).toBeCloseTo(0.2, 1);
+  });
+
+  it("delay a broadcast too", () => {
+    expect(waitS("{ kind: send-all, route: flood }", "preset: DR5", "gateways: 2")).toBeCloseTo(0.2, 1);
+  });
+
+  it("do not delay a mesh, which has no server", () => {
+    expect(waitS("send-all", "preset: ShortFast, access: aloha")).toBeCloseTo(0, 2);
+  });
+});
+
 describe("the link layer's ADR", () => {
   it.each(["windows", "always-on"])("repeats uplinks on a lossy link as MQTT's does (%s)", (listening) => {
     const options = (isAdaptive: boolean) => ({

@@ -6,7 +6,12 @@ import type { RngKeyArray } from "../../../models/base/random.ts";
 import { POWER_STATE, type PowerState } from "../../energy/ledger.ts";
 import type { Address, SendOutcome } from "../../host.ts";
 import { DEFAULT_NETWORK_SERVER } from "../../lorawan/adr-algorithms.ts";
-import { DEFAULT_DELAYS_US, type ReceiveDelays, receiveDelaysUs } from "../../lorawan/receive-delays.ts";
+import {
+  DEDUPLICATION_US,
+  DEFAULT_DELAYS_US,
+  type ReceiveDelays,
+  receiveDelaysUs,
+} from "../../lorawan/receive-delays.ts";
 import type { LorawanRadio } from "../../lorawan-host.ts";
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import { findLink, receivedDbm } from "../../net/air/power-rows.ts";
@@ -31,6 +36,15 @@ import { type LoraTransmission, type LoraTxParameters, transmissionUs } from "./
 const FPORT_BYTES = 1;
 /** Marks LoRaWAN's own frames without payload, whose outcome no upper layer awaits. */
 const OWN_TOKEN = UNTRACKED_TOKEN + 1;
+
+/** An uplink whose copies the network server is collecting. */
+interface HeldUplink {
+  readonly device: number;
+  readonly startUs: number;
+  /** The gateways whose protocol gets it: none for a repetition or an empty frame. */
+  readonly recipients: readonly number[];
+  readonly needsAnswer: boolean;
+}
 
 /**
  * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.
@@ -70,6 +84,9 @@ export class LoraLinkLayer
   private readonly sessions: (DeviceSession | undefined)[] = [];
   /** By frame index: the MAC commands that a session adds. */
   private readonly commands: (Uint8Array | undefined)[] = [];
+  /** By frame index. A repetition follows the receive windows, so it never meets its predecessor here. */
+  private readonly heldUplinks: (HeldUplink | undefined)[] = [];
+  private readonly collectedKind: number;
   /** Per class A device: the FPending bit of the latest downlink to it. */
   private readonly framePending: Uint8Array;
   /** Per node: the sender and start of the last frame received, whose strength the chip reports. */
@@ -124,6 +141,7 @@ export class LoraLinkLayer
     const { downlink, modulation, queueFrames } = spec;
     const { receivers } = this.air;
     this.delaysUs = new Array(spec.rows.nodes).fill(DEFAULT_DELAYS_US);
+    this.collectedKind = kernel.register("LoRaWAN deduplication", (_, index) => this.forwardUplink(index));
     if (downlink?.deviceClass !== "A") return;
     this.windows = new ReceiveWindows({
       ...{ kernel, receivers, modulation, plan: downlink, delaysUs: this.delaysUs },
@@ -342,9 +360,7 @@ export class LoraLinkLayer
   }
 
   arrived(receiver: number, tx: LoraTransmission): void {
-    this.heardFrom[receiver] = tx.transmitter;
-    this.heardUs[receiver] = tx.startUs;
-    this.heardBoost[receiver] = tx.isDownlink ? tx.strength : 1;
+    this.recordHeard(receiver, tx.transmitter, tx.startUs, tx.isDownlink ? tx.strength : 1);
     const uplinkSession = this.sessionOf(tx.transmitter);
     if (uplinkSession !== undefined) {
       const signalToNoiseDb = this.signalToNoiseDb(receiver, tx.transmitter)!;
@@ -384,11 +400,11 @@ export class LoraLinkLayer
   }
 
   /**
-   * Hands an uplink on once, whichever gateways received it. A device keeps its gateway while that is up, since protocols hold their
-   * sessions there.
+   * Holds an uplink while the server collects its copies, to hand it on once. A device keeps its gateway while that is up, since protocols
+   * hold their sessions there.
    */
-  private forwardUplink(session: DeviceSession, tx: LoraTransmission): void {
-    const { ledger, routes } = this.parts;
+  private collectUplink(session: DeviceSession, tx: LoraTransmission): void {
+    const { kernel, ledger, listener, routes } = this.parts;
     const { transmitter: device } = tx;
     const uplink = this.mac.pool.at(tx.frame);
     const nearest = session.receptions[0].gateway;
@@ -402,15 +418,37 @@ export class LoraLinkLayer
     if (isNew) session.adapt();
     this.downlinks?.onUplink(gateway, tx, session.needsAnswer);
     // A broadcast is for every gateway that receives it: each may subscribe, relay or reply.
-    for (const recipient of uplink.to === TO_ALL
-      ? session.receptions.map((reception) => reception.gateway)
-      : [gateway]) {
-      if (recipient !== gateway) this.downlinks?.onUplink(recipient, tx);
-      if (isNew && uplink.token !== OWN_TOKEN) this.deliver(recipient, uplink.frame, device);
+    const gateways = uplink.to === TO_ALL ? session.receptions.map((reception) => reception.gateway) : [gateway];
+    for (const other of gateways) if (other !== gateway) this.downlinks?.onUplink(other, tx);
+    const recipients = isNew && uplink.token !== OWN_TOKEN ? gateways : [];
+    this.heldUplinks[tx.frame] = { device, startUs: tx.startUs, recipients, needsAnswer: session.needsAnswer };
+    this.mac.pool.retain(tx.frame);
+    const schedule = (): void => void kernel.after(DEDUPLICATION_US, nearest, this.collectedKind, tx.frame);
+    if (listener.frameHeld === undefined) schedule();
+    else listener.frameHeld(nearest, uplink.frame, device, schedule);
+  }
+
+  private forwardUplink(index: number): void {
+    const { ledger } = this.parts;
+    const { device, startUs, recipients, needsAnswer } = this.heldUplinks[index]!;
+    for (const gateway of recipients) {
+      if (!ledger.isUp(gateway)) continue;
+      // The protocol reads this uplink's signal, whatever the gateway has received since.
+      this.recordHeard(gateway, device, startUs, 1);
+      this.deliver(gateway, this.mac.pool.at(index).frame, device);
     }
+    this.mac.pool.release(index);
     // A class C device needs no window.
-    if (this.downlinks === undefined && session.needsAnswer && !this.mac.hasFrameFor(nearest, device))
+    if (this.downlinks !== undefined || !needsAnswer) return;
+    const nearest = this.gatewayNear(device, TO_ALL);
+    if (nearest !== TO_ALL && !this.mac.hasFrameFor(nearest, device))
       this.mac.send(nearest, device, NO_BYTES, OWN_TOKEN);
+  }
+
+  private recordHeard(node: number, from: number, startUs: number, boost: number): void {
+    this.heardFrom[node] = from;
+    this.heardUs[node] = startUs;
+    this.heardBoost[node] = boost;
   }
 
   released(node: number): void {
@@ -420,7 +458,7 @@ export class LoraLinkLayer
   ended(tx: LoraTransmission, isWhole: boolean): void {
     const { transmitter, frame } = tx;
     const session = this.sessionOf(transmitter);
-    if (session?.wasReceived(tx.startUs)) this.forwardUplink(session, tx);
+    if (session?.wasReceived(tx.startUs)) this.collectUplink(session, tx);
     const { sender, retriesLeft } = this.mac.pool.at(frame);
     const isRepeated = session !== undefined && 1 - retriesLeft < session.adr.state.settings.transmissions;
     const isAsleep = this.isClassADevice(transmitter);

@@ -2,6 +2,7 @@
 
 import { fromDecibel } from "../../../models/base/maths.ts";
 import type { EnergyLedger } from "../../energy/ledger.ts";
+import { ADR_HISTORY_LENGTH } from "../../lorawan/adr-algorithms.ts";
 import type { DataRates, LorawanRadio } from "../../lorawan-host.ts";
 import { demodulationThresholdDb } from "./demodulation.ts";
 
@@ -123,6 +124,17 @@ export class AdrState {
     this.earlierUs[node] += this.airtimesUs[node];
     this.frames[node] = 0;
     this.airtimesUs[node] = 0;
+  }
+
+  /**
+   * When a node will have sent a full history of uplinks at its present rate, if it goes on as so far. Only then does a server drop its
+   * caution. `undefined` if the node has done so, or has the fastest rate.
+   */
+  nextStepUs(node: number, nowUs: number): number | undefined {
+    const missing = ADR_HISTORY_LENGTH + 1 - this.frames[node];
+    const isFastest = this.commandedRates[node] === this.dataRates.thresholdsDb.length - 1;
+    if (missing <= 0 || this.frames[node] === 0 || isFastest) return undefined;
+    return nowUs + (missing * nowUs) / (this.earlierFrames[node] + this.frames[node]);
   }
 
   /** Extra airtime spent before ADR converged, relative to the mean frame since. */

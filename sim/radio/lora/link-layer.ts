@@ -236,6 +236,10 @@ export class LoraLinkLayer
     return this.adr?.adaptedUs.get(node);
   }
 
+  nextAdaptationUs(node: number): number | undefined {
+    return this.adr?.nextStepUs(node, this.parts.kernel.nowUs);
+  }
+
   dutyCycleWaitEndUs(node: number): number | undefined {
     return this.mac.budgetWaitEndUs.get(node);
   }

@@ -15,6 +15,8 @@ export interface StartupStep {
     | "phase-lock"
     | "first-estimates";
   readonly endUs: number;
+  /** When it may go on after the run has ended. */
+  readonly resumesUs?: number;
   /** Share of the nodes' measured time before the step, if they cannot deliver without it. */
   readonly absentShare?: number;
 }
@@ -40,7 +42,11 @@ export function findLateSteps({ spec, linkLayer, rplCounters }: World, startup: 
     { reason: "tsch-scan", ...measure((node) => linkLayer.joinedUs?.(node), 1) },
     { reason: "rpl-join", ...measure((node) => rplCounters?.joinedUs.get(node)) },
     { reason: "connection", ...measure((node) => startup.connectedUs.get(node)) },
-    { reason: "adr", endUs: measure((node) => linkLayer.adaptedUs?.(node)).endUs },
+    {
+      reason: "adr",
+      endUs: measure((node) => linkLayer.adaptedUs?.(node)).endUs,
+      resumesUs: measure((node) => linkLayer.nextAdaptationUs?.(node)).endUs,
+    },
     ...startup.goals,
   ];
   return steps.filter(({ endUs }) => endUs > warmupUs);

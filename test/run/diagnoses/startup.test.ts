@@ -37,6 +37,25 @@ describe("a start-up within the measured time", () => {
     expect(simulate(text, [...set, ...remedy]).found).toBeUndefined();
   });
 
+  it.each([
+    ["lorawan", "10 min", "2 h", 2],
+    ["lorawan", "10 min", "2 h", 5],
+    ["send-all", "1 h", "8 h", 1],
+    ["mqtt-deadband: { delta: 3 °C }", "15 min", "2 h", 1],
+  ])("is suggested long enough for the steps of ADR that follow the run: %s every %s", (row, every, duration, seed) => {
+    const width = row === "send-all" ? "6 km" : "8 km";
+    const text = `duration: ${duration}
+seed: ${seed}
+nodes: { count: 12, board: rak4631, placement: { kind: random, width: ${width}, height: ${width} } }
+channel: { environment: open-field }
+radio: { kind: lora, preset: DR5, adaptive: true }
+sensor: { kind: episodes, every: ${every}, baseline: 35 °C, noise: 0.5 °C, episode: { every: 24 h, lasts: 2 h, magnitude: [30 °C, 50 °C] } }
+protocols: { ${row} }`;
+    const { found, remedy } = simulate(text, []);
+    expect(found).toMatchObject({ reason: "adr" });
+    expect(simulate(text, remedy).found).toBeUndefined();
+  });
+
   it("gives the steady lifetime with the suggested warm-up", () => {
     const lifeDays = (set: string[]) => simulate(TRAFFIC, [...TSCH, ...set]).metrics.lifeDays!.firstDead;
     const steady = lifeDays(["warmup=20 min", "duration=40 min"]);

@@ -6,6 +6,9 @@ import { COMPRESSED_BYTES } from "./sixlowpan/iphc.ts";
 
 type Frames = Pick<Medium, "payloadBytes">;
 
+/** The longest packets that a transmit queue should hold, since a relay queues others' beside its own. Our choice. */
+export const QUEUED_PACKETS = 4;
+
 /** Returns a frame's network-layer payload after link-security overhead. */
 export function framePayloadBytes({ payloadBytes }: Frames, security: Security | undefined): number {
   return security === "link" ? payloadBytes - LINK_SECURITY_BYTES : payloadBytes;

@@ -60,7 +60,7 @@ export type ScalarState = {
 
 type PendingReading = { readonly value: number; readonly ordinal: number; readonly timestampMs: number };
 
-/** A full batch takes six IEEE 802.15.4 frames, of the eight that a node can queue. */
+/** A full batch takes six IEEE 802.15.4 frames. */
 export const BATCH_READINGS_MAX = 60;
 export const BATCH_BYTES = 8 * BATCH_READINGS_MAX;
 

@@ -2,7 +2,7 @@
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { DTLS } from "../../../models/security/security-overhead.ts";
-import { countDatagramFrames } from "../../../sim/net/fragment-count.ts";
+import { countDatagramFrames, QUEUED_PACKETS } from "../../../sim/net/fragment-count.ts";
 import { DATAGRAM_BYTES_MAX, MTU_BYTES } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { IPV6_HEADER_BYTES, UDP_HEADER_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -14,8 +14,6 @@ import { buildProtocolWorld } from "../plan/protocol-world.ts";
 const HEADER_BYTES = IPV6_HEADER_BYTES + UDP_HEADER_BYTES;
 /** `advisedMtuBytes` leaves this much room, since node names and metadata can make a message longer than the typical one. Our choice. */
 const SPARE_BYTES = 64;
-/** `advisedQueueFrames` holds this many messages, since a relay queues others' beside its own. Our choice. */
-const QUEUED_MESSAGES = 4;
 
 /** Warns where a link cannot carry a typical message. The values hold an MTU and a queue that would. */
 export function oversizedMessageWarnings(
@@ -47,6 +45,6 @@ export function oversizedMessageWarnings(
   if (packetBytes > largestBytes) return warn(null);
 
   const advisedMtuBytes = Math.min(packetBytes + SPARE_BYTES, isTooLong ? largestBytes : limitBytes);
-  const advisedQueueFrames = Math.max(medium.queueFrames, QUEUED_MESSAGES * countFrames(advisedMtuBytes));
+  const advisedQueueFrames = Math.max(medium.queueFrames, QUEUED_PACKETS * countFrames(advisedMtuBytes));
   return warn(isTooLong ? "radio.mtu" : "radio.queue", { ...(isTooLong && { advisedMtuBytes }), advisedQueueFrames });
 }

@@ -13,6 +13,8 @@ import { findProtocol } from "../protocol-profile.ts";
 import type { DerivedSetting, Settings } from "../resolved.ts";
 import { sectionOf } from "../shape.ts";
 
+type QueueSettings = { readonly queue: number; readonly mtu?: number };
+
 /**
  * Derives `radio.queue` for the rows that need more than the default, unless it is written.
  * @param overrides by row, its own network settings
@@ -39,16 +41,17 @@ export function deriveQueues(
 /** The queue that a row's longest packets need; `undefined` if the scenario's common one holds them. */
 export function neededQueueFrames(settings: Settings, name: string): number | undefined {
   const entry: FreeSettings & { readonly kind: string } = settings.protocols[name];
-  const radio = (entry.radio ?? settings.radio) as Settings["radio"];
-  if (radio.kind !== "ieee802154" || settings.radio.kind !== "ieee802154") return undefined;
+  const model = findRadio(settings.radio.kind);
+  if (model?.hasShortQueue !== true) return undefined;
+  const [common, radio] = [settings.radio, entry.radio ?? settings.radio] as QueueSettings[];
   const site = describeMessageSite(settings, entry);
   const ownBytes = findProtocol(entry.kind)?.longestMessageBytes?.(entry as never, site) ?? 0;
   // A longer datagram is never queued, and TCP splits its messages.
   const limitBytes = (radio.mtu ?? MTU_BYTES) - IPV6_HEADER_BYTES - UDP_HEADER_BYTES;
   const bytes = Math.min(Math.max(ownBytes, ...trafficSizesBytes(settings)), limitBytes);
-  const [payloadBytes] = findRadio(radio.kind)!.payloadSizesBytes!(radio);
+  const [payloadBytes] = model.payloadSizesBytes!(radio as never);
   const frames = QUEUED_PACKETS * countDatagramFrames(bytes, { payloadBytes }, settings.security);
-  return frames > settings.radio.queue ? frames : undefined;
+  return frames > common.queue ? frames : undefined;
 }
 
 function sourcesOf(settings: Settings): readonly FreeSettings[] {

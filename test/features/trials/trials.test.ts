@@ -244,6 +244,7 @@ protocols: [coap]`).trials!;
       EPISODES,
       "protocols.p={ kind: resonance, threshold: 0.1, vector: float32 }",
       "encoder.dimensions=384",
+      "radio.queue=8",
       "duration=10 min",
     );
     const { values } = result.diagnostics!.find(({ code }) => code === "oversized-messages")!;

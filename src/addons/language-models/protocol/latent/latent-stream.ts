@@ -65,7 +65,7 @@ const parameters = describe({
   }),
   frame: quantity("size", {
     tuning: { values: ["640 B", "1232 B", "4096 B", "16384 B"] },
-    doc: "Maximum frame size; must fit one datagram, and its fragments must fit a node's queue.",
+    doc: "Maximum frame size; must fit one datagram.",
     minimum: 640,
     maximum: 65_536,
     default: "1232 B",

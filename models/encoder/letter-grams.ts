@@ -23,7 +23,7 @@ export class LetterGrams implements MeaningEncoder {
   readonly dimensions: number;
 
   /** @throws RangeError unless there are 1 to 32,768 dimensions */
-  constructor(dimensions = 512) {
+  constructor(dimensions: number) {
     if (!(Number.isInteger(dimensions) && dimensions >= 1 && dimensions <= DIMENSIONS_MAX))
       throw new RangeError(`Letter vectors must have 1 to ${DIMENSIONS_MAX} dimensions, not ${dimensions}.`);
     this.dimensions = dimensions;

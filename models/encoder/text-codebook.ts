@@ -160,6 +160,6 @@ export type Form = keyof typeof FORMS;
 
 export const form = choice(Object.keys(FORMS) as Form[], {
   optional: true,
-  doc: "The components that the filter compares: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), 255 steps, or the encoder's own floats. The protocol's vector must carry them: trit5, binary, i8 or float32. Default: float with `vector: float32`, otherwise ternary.",
+  doc: "The components that the filter compares: −1, 0 and 1 (ternary; sparse has 70 % zeros), −1 and 1 (binary), 255 steps, or the encoder's own floats. The protocol's vector must carry them: trit5, binary, i8 or float32. Default: float with `vector: float32`, steps in a protocol that aligns a list of encoders, otherwise ternary.",
   source: "SEP Level 1: ternary, 0 within 0.3 standard deviations",
 });

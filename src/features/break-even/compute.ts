@@ -144,7 +144,7 @@ function countedEncoders(): readonly CountedEncoder[] {
     {
       name: "letter hypervectors",
       about: `“${EXAMPLE_TEXT}”, as letter trigrams`,
-      work: withComparison(new LetterGrams().workOf(EXAMPLE_TEXT), 512),
+      work: withComparison(new LetterGrams(DIMENSIONS).workOf(EXAMPLE_TEXT), DIMENSIONS),
     },
     {
       name: "sentence encoder",

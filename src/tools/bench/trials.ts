@@ -13,6 +13,7 @@ import { loadScenario, type Metrics, ScenarioError } from "../../index.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { runToEnd } from "../../run/base/slices.ts";
 import { LIFETIME } from "../../run/metrics/registry.ts";
+import { OUT_OF_RANGE_COLUMN } from "../../study/job.ts";
 import { threadCpuSeconds } from "./measure.ts";
 import { numberOf, optionsOf } from "./options.ts";
 import { drawSite } from "./strained-sites.ts";
@@ -67,7 +68,9 @@ function measureSite(index: number) {
   const helping = finished.filter(({ metrics }) => helps(goals[0], result.protocols.p.metrics, metrics!));
   const differing = finished.filter(({ set, digest, metrics }) => {
     const pasted = runWith(set).result.protocols.p;
-    return pasted.digest !== digest || !isDeepStrictEqual(pasted.metrics, metrics);
+    // A job adds this count to its metrics, whereas a run states it in a warning.
+    const own = Object.fromEntries(Object.entries(metrics!).filter(([path]) => path !== OUT_OF_RANGE_COLUMN));
+    return pasted.digest !== digest || !isDeepStrictEqual(pasted.metrics, own);
   });
   const labels = (some: typeof rows) => some.map(({ label }) => label);
   return {

@@ -3,7 +3,7 @@ import { cosineDistance } from "../../../models/base/cosine-distance.ts";
 import { LetterGrams } from "../../../models/encoder/letter-grams.ts";
 import { quantiseToInt8 } from "../../../models/encoder/quantise.ts";
 
-const encoder = new LetterGrams();
+const encoder = new LetterGrams(512);
 const distance = (a: string, b: string) =>
   cosineDistance(quantiseToInt8(encoder.vectorOf(a)), quantiseToInt8(encoder.vectorOf(b)));
 

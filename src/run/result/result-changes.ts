@@ -40,6 +40,7 @@ export const MODEL_PARTS = [
   "mesh-scope",
   "mesh-reports",
   "batches",
+  "long-queue",
   "uneven-readings",
   "modules",
   "jobs",

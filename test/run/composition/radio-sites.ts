@@ -158,6 +158,7 @@ export function scenarioOf(site: Site, periods = 40, points = pointsOf(site)) {
     radio: radioOf(site),
     routing: site.routing,
     channel: {
+      environment: "ideal",
       loss: site.lossPercent === 0 ? "none" : `${site.lossPercent} %`,
       ...(site.fading === "rician" && { fading: { kind: "rician", kFactor: "10 dB" } }),
     },

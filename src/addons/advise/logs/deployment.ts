@@ -49,6 +49,9 @@ export function applyDeployment(drafted: FreeSettings, deployment: Deployment, c
       ? { kind: battery }
       : { kind: "linear", capacity: battery },
     ...(alarm && { audience: { ...(drafted.audience as FreeSettings), alarm } }),
+    // The search finds thresholds that miss no alarms by themselves, so the firmware need not know the limit.
+    ...(alarm &&
+      alarm.rate === undefined && { reporting: { crossings: "filtered", ...(drafted.reporting as FreeSettings) } }),
   };
 }
 

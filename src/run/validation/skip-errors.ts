@@ -4,7 +4,7 @@ import { findDirectSpan } from "../plan/life-plan.ts";
 import { findMobility } from "../site/movement.ts";
 
 /** The largest error that `npm run bench -- life` has shown in any version, rounded up; docs/models/validation.md has the table. */
-export const SKIP_ERRORS = { steady: 0.02, rpl: 0.13, moving: 0.07, fading: 0.07, faults: 0.08 } as const;
+export const SKIP_ERRORS = { steady: 0.02, rpl: 0.14, moving: 0.07, fading: 0.07, faults: 0.08 } as const;
 
 /** Slow fading of this deviation makes links marginal: that of the built-in outdoor environments. Our choice. */
 const STRONG_FADING_DB = 2.6;

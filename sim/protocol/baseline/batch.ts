@@ -2,7 +2,9 @@
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
+import type { Host } from "../../host.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import { heartbeatDelayUs } from "../semantic-filter/report-rate-limit.ts";
 import { BATCH_BYTES_MAX, hasTimestamp, type PayloadChoice, toPayloadForm } from "./payload.ts";
 
 /** `off`, or the age of the oldest reading at which a batch is sent, µs. */
@@ -21,6 +23,14 @@ export function batchUs(settings: { readonly batch: Batch; readonly payload: Pay
       `write payload: ${payload === "float" ? "binary" : "compact"}, or batch: off`,
     );
   return batch === "off" ? undefined : batch;
+}
+
+/**
+ * The share of its delay and of its capacity at which a node's first batch is sent. Nodes that boot together would otherwise send all their
+ * batches at the same moments, so the first falls at the point of the first heartbeat.
+ */
+export function firstBatchShare(host: Host, delayUs: number): number {
+  return heartbeatDelayUs(host, delayUs) / delayUs;
 }
 
 /** Longest gap between messages of a node that sends every sample: twice the batching delay. */

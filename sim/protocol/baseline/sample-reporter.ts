@@ -11,6 +11,7 @@ import {
   type RateLimitSettings,
   ReportRateLimiter,
 } from "../semantic-filter/report-rate-limit.ts";
+import { firstBatchShare } from "./batch.ts";
 import type { DestinationTopics } from "./mqtt/destination-topics.ts";
 import {
   BATCH_BYTES_MAX,
@@ -60,6 +61,7 @@ type SampleReporterState = {
   readonly lastTimestampMs: number;
   readonly lastMonotonicMs?: number;
   readonly batch: readonly PendingReading[];
+  readonly batchShare?: number;
   readonly rateLimit?: PlainData;
 };
 
@@ -89,6 +91,8 @@ export class SampleReporter {
   #lastOrdinal: number;
   readonly #timestamps: TimestampGenerator;
   #batch: PendingReading[];
+  /** Of the latest batch: {@link firstBatchShare} or 1; `undefined` before the first. */
+  #batchShare: number | undefined;
 
   constructor(host: Host, settings: SampleReporterSettings, state?: PlainData) {
     this.#host = host;
@@ -104,6 +108,7 @@ export class SampleReporter {
       saved?.lastMonotonicMs,
     );
     this.#batch = [...(saved?.batch ?? [])];
+    this.#batchShare = saved?.batchShare;
   }
 
   /** See {@link ProtocolNode.scanSamples}. */
@@ -232,6 +237,7 @@ export class SampleReporter {
       lastTimestampMs: this.#timestamps.lastMs,
       lastMonotonicMs: this.#timestamps.lastMonotonicMs,
       batch: [...this.#batch],
+      ...(this.#batchShare !== undefined && { batchShare: this.#batchShare }),
       rateLimit: this.#rateLimiter.snapshot(),
     } satisfies SampleReporterState;
   }
@@ -246,8 +252,12 @@ export class SampleReporter {
     if (this.#batch.length > 0 && encodeReadings([...this.#batch, reading], format).length > payloadBytes)
       this.#sendBatch(sink);
     this.#batch.push(reading);
-    if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, batchUs, "batch delay");
-    if (!isUrgent && encodeReadings(this.#batch, format).length < BATCH_BYTES_MAX) return;
+    if (this.#batch.length === 1) {
+      this.#batchShare = this.#batchShare === undefined ? firstBatchShare(this.#host, batchUs) : 1;
+      this.#host.setTimer(BATCH_TIMER, Math.round(this.#batchShare * batchUs), "batch delay");
+    }
+    const capacityBytes = (this.#batchShare ?? 1) * Math.min(BATCH_BYTES_MAX, payloadBytes);
+    if (!isUrgent && encodeReadings(this.#batch, format).length < capacityBytes) return;
     this.#host.cancelTimer(BATCH_TIMER);
     this.#sendBatch(sink);
   }

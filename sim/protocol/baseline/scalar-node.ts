@@ -19,6 +19,7 @@ import {
   ReportRateLimiter,
 } from "../semantic-filter/report-rate-limit.ts";
 import { type FloodedMessage, MULTICAST, trafficCodec, withDestination } from "./addressed-message.ts";
+import { firstBatchShare } from "./batch.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
 import { AGE_BYTES, encodeScalar, type ScalarMessage, TRAFFIC_PAYLOAD, type ValueCodec } from "./scalar-message.ts";
@@ -53,6 +54,7 @@ export type ScalarState = {
   readonly lastStampMs: number;
   readonly lastMonotonicMs?: number;
   readonly batch: readonly PendingReading[];
+  readonly batchShare?: number;
   readonly rateLimit?: PlainData;
   readonly seen: readonly string[];
   readonly relay: PlainData;
@@ -81,6 +83,8 @@ export class ScalarNode extends BaseNode {
   #sentOrdinal: number | undefined;
   readonly #timestamps: TimestampGenerator;
   #batch: PendingReading[];
+  /** Of the latest batch: {@link firstBatchShare} or 1; `undefined` before the first. */
+  #batchShare: number | undefined;
 
   /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: ScalarNetwork, state?: ScalarState) {
@@ -94,6 +98,7 @@ export class ScalarNode extends BaseNode {
     this.#sentOrdinal = state?.sentOrdinal ?? undefined;
     this.#timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.lastMonotonicMs);
     this.#batch = [...(state?.batch ?? [])];
+    this.#batchShare = state?.batchShare;
   }
 
   override start(): void {
@@ -202,6 +207,7 @@ export class ScalarNode extends BaseNode {
       lastStampMs: this.#timestamps.lastMs,
       lastMonotonicMs: this.#timestamps.lastMonotonicMs,
       batch: [...this.#batch],
+      ...(this.#batchShare !== undefined && { batchShare: this.#batchShare }),
       rateLimit: this.#rateLimiter.snapshot(),
       seen: this.#duplicates.identities,
       relay: this.#relay.snapshot(),
@@ -219,10 +225,14 @@ export class ScalarNode extends BaseNode {
   #addToBatch(value: number, ordinal: number, timeUs: number, isUrgent: boolean): void {
     const timestampMs = this.#timestamps.next(timeUs);
     this.#batch.push({ value, ordinal, timestampMs });
-    if (this.#batch.length === 1) this.#host.setTimer(BATCH_TIMER, this.#network.batchUs!, "batch delay");
+    if (this.#batch.length === 1) {
+      const batchUs = this.#network.batchUs!;
+      this.#batchShare = this.#batchShare === undefined ? firstBatchShare(this.#host, batchUs) : 1;
+      this.#host.setTimer(BATCH_TIMER, Math.round(this.#batchShare * batchUs), "batch delay");
+    }
     const { bytesOf } = this.#network;
     const meanBytes = bytesOf && sumBy(this.#batch, (reading) => bytesOf(reading.value)) / this.#batch.length;
-    if (!isUrgent && this.#batch.length < batchCapacity(meanBytes)) return;
+    if (!isUrgent && this.#batch.length < (this.#batchShare ?? 1) * batchCapacity(meanBytes)) return;
     this.#sendBatch();
   }
 

@@ -40,6 +40,19 @@ describe("batched readings", () => {
     expect(unbatched.latencyS.max).toBeLessThan(60);
   });
 
+  // With 5 min, the delay ends a batch; with 1 h, its capacity does.
+  it.each(["5 min", "1 h"])("of nodes that boot together do not meet, with a batch of %s", (batch) => {
+    const { protocols } = runText(`
+duration: 30 min
+warmup: 10 min
+nodes: { count: 25, placement: { kind: grid, spacing: 10 m } }
+radio: { kind: ieee802154, queue: 24, listening: tsch }
+sensor: { kind: vibration, every: 5 s }
+protocols: { mqtt-sn: { qos: -1, batch: ${batch} }, send-all: { batch: ${batch} } }
+`);
+    for (const { metrics } of Object.values(protocols)) expect(metrics.deliveryRatio).toBeGreaterThan(0.97);
+  });
+
   it("are sent as soon as the batch fills a packet", () => {
     const { mqtt } = runProtocols("{ mqtt: { payload: json, batch: 3 h } }");
     // Of 540 readings. Without the size limit, they would all wait for 3 h.

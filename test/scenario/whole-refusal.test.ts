@@ -176,6 +176,20 @@ describe("the answers", () => {
     expect(deliveredBy(stringify({ ...parse(completed), radio: { listening: "sleepy-leaf" } }))).toBeLessThan(0.8);
   });
 
+  it("are the same in all swept mappings of one form, and leave the others alone", () => {
+    const own = { pathLoss: { exponent: 2 } };
+    const site = siteWith("channel:", `sweep: { channel: [{ loss: 1 % }, ${JSON.stringify(own)}, { loss: 9 % }] }`);
+    const { problems } = refusalOf(site);
+    expect(problems).toHaveLength(1);
+    expect(answersIn(problems[0]).map(({ sweep }) => sweep.channel)).toEqual(
+      ["office", "open-field", "ideal"].map((environment) => [
+        { loss: "1 %", environment },
+        own,
+        { loss: "9 %", environment },
+      ]),
+    );
+  });
+
   it("leave out one that a sweep would override", () => {
     const site = siteWith("protocols: [resonance]", "sweep: { threshold: [0.05, 0.35] }");
     const [{ protocols }, ...others] = answersIn(refusalOf(site).problems[0]);

@@ -86,7 +86,7 @@ export interface PlacedAnswer {
 export function placeAnswer(answer: Answer, { firstCell }: ScenarioProblem, { settings, set }: Trial): PlacedAnswer[] {
   const inSweep = Object.entries(firstCell?.parameters ?? {}).flatMap(([axis, swept]) => {
     const values = answer.values.map(([path, value]) => placeInAxis(settings, axis, swept, path, value));
-    return values.includes(undefined) ? [] : { ...answer, values: values as Answer["values"] };
+    return values.includes(undefined) ? [] : { ...answer, values: values.flatMap((placed) => placed!) };
   });
   const inFile = [answer, ...inSweep].map((placed) => ({
     answer: placed,
@@ -100,23 +100,31 @@ export function placeAnswer(answer: Answer, { firstCell }: ScenarioProblem, { se
     : [...inFile, { answer, overrides, trial: { settings, set: [...set, ...overrides] } }];
 }
 
-/** A value of an answer, moved into the variant or the swept value of an axis; `undefined` if that cannot hold it. */
+/**
+ * A value of an answer, moved into the variant or the swept value of an axis; `undefined` if that cannot hold it. The swept mappings with the
+ * same kind and keys get it too, so that the axis does not come to sweep the answer as well.
+ */
 function placeInAxis(
   settings: FreeSettings,
   axis: string,
   swept: unknown,
   path: SettingPath,
   value: unknown,
-): Answer["values"][number] | undefined {
+): Answer["values"] | undefined {
   const outer = splitPath(axis);
   const setting = formatSettingPath(path);
   if (namesVariants(axis)) {
     const variants = valueAt(settings, ["sweep", ...outer]);
     const name = Object.keys(isSettings(variants) ? variants : {}).find((own) => toSweptValue(own) === swept);
-    return name === undefined ? undefined : [["sweep", ...outer, name, setting], value];
+    return name === undefined ? undefined : [[["sweep", ...outer, name, setting], value]];
   }
   const list = valueAt(settings, ["sweep", axis]);
   const index = Array.isArray(list) ? list.findIndex((own) => toSweptValue(own) === swept) : -1;
   if (index < 0 || setting === axis || !isWithin(setting, axis)) return undefined;
-  return [["sweep", axis, index, ...path.slice(outer.length)], value];
+  const forms = (list as readonly unknown[]).map((own) =>
+    JSON.stringify(isSettings(own) ? [own.kind, Object.keys(own).toSorted()] : own),
+  );
+  return forms.flatMap((form, at) =>
+    form === forms[index] ? [[["sweep", axis, at, ...path.slice(outer.length)], value] as const] : [],
+  );
 }

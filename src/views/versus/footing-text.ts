@@ -67,9 +67,7 @@ function isMqttBehindServer(study: Study, arm: Arm): boolean {
 /** States that the figures of MQTT on LoRa are those of LoRaWAN. */
 export function networkServerNotes(study: Study): readonly string[] {
   return study.arms.some((arm) => isMqttBehindServer(study, arm))
-    ? [
-        "On LoRa, MQTT starts at the network server; its nodes send plain LoRaWAN. Its latency includes that server's wait for copies.",
-      ]
+    ? ["On LoRa, MQTT starts at the network server; its nodes send plain LoRaWAN."]
     : [];
 }
 

@@ -96,6 +96,11 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
     [ALARM, CREEPING, "protocols:", "compare: { deadband: 1 }"],
     [ALARM, CREEPING, "protocols: { resonance: { threshold: 1 units } }"],
     [ALARM, episodes("magnitude: [2, 6]"), DEADBAND],
+    ...["{ mqtt-sn: { delta: 5 } }", "{ resonance: { threshold: 5 units } }"].map((rows) => [
+      ALARM,
+      episodes("magnitude: [4, 6]"),
+      `protocols: ${rows}`,
+    ]),
     [ALARM, episodes("magnitude: [4, 6]", "cycle: { amplitude: 2 }"), DEADBAND],
     ["audience: { alarm: { below: 1 } }", CREEPING, DEADBAND],
     ["audience: { perNode: [{ node: node-2, alarm: { above: 7 } }] }", CREEPING, DEADBAND],
@@ -175,6 +180,10 @@ describe("no question", () => {
     ["the threshold of texts", [TEXTS, "encoder: letter-grams", "protocols: [resonance]"]],
     ["the loss of the only gateway", ["faults: [{ who: gateways, at: 1 h }]"]],
     ["the loss of a leaf", ["faults: [{ who: leaves, at: 1 h }]"]],
+    [
+      "the loss of one of LoRaWAN's gateways",
+      [TWO_GATEWAYS, "radio: lora", "faults: [{ who: gateways, pick: 1, at: 1 h }]", "protocols: [lorawan, mqtt-sn]"],
+    ],
     ["a fault that stops nobody", ["faults: [{ kind: jammed, at: 1 h, for: 1 min }]"]],
     [
       "the loss of a relay under a flood",

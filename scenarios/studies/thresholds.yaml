@@ -12,7 +12,6 @@ battery: cr2032
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 30 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
-reporting: { crossings: filtered } # the published filter, whose missed alarms this study shows
 protocols:
   mqtt-deadband: { delta: 6 Hz, payload: compact }
   resonance-tree: { kind: resonance, threshold: 0.1, route: tree }

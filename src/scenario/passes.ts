@@ -116,7 +116,7 @@ const PASSES: { readonly [name: string]: Pass } = {
     moveBetweenSteps(site, deadbands);
     deriveEncoder(site, deadbands);
     anchorLevels(site, deadbands);
-    draft.questions = findQuestions(site, filtered, draft.written, deadbands);
+    draft.questions = findQuestions(site, filtered, draft.written);
     deriveSettings(site);
     // Like a written one, the common link must reach the protocols that have a radio of their own.
     for (const { path, value } of draft.derived.filter(({ path }) => path.startsWith("radio.")))

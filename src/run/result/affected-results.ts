@@ -1,19 +1,17 @@
 /** Which changes of the models can affect a scenario. In doubt, a part counts as used. */
 
-import { parameters as ieee802154Parameters } from "../../../sim/radio/ieee802154/settings.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { collectFiles } from "../../scenario/file-references.ts";
 import { splitByNetwork } from "../../scenario/network-overrides.ts";
 import { profileOf, usesTcp } from "../../scenario/protocol-profile.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
+import { valueAt } from "../../scenario/shape.ts";
 import { findMobility } from "../site/movement.ts";
 import { changeText, type ModelPart, type ResultChange, scopedChangesSince } from "./result-changes.ts";
 
 /** The parts that are kinds of radio or protocol, and named as in a scenario. Those of add-ons are not among the core's types. */
 type KindPart = Settings["radio"]["kind"] | Settings["protocols"][string]["kind"] | "meshcore" | "meshtastic";
-
-const USUAL_QUEUE_FRAMES = ieee802154Parameters.queue.default;
 
 const USES: { readonly [part in Exclude<ModelPart, KindPart>]: (settings: Settings) => boolean } = {
   radio: ({ radio }) => radio.kind !== "link",
@@ -57,8 +55,11 @@ const USES: { readonly [part in Exclude<ModelPart, KindPart>]: (settings: Settin
   "mesh-scope": ({ protocols }) => hasSetting(protocols, "scope", (value: unknown) => value === "mesh"),
   "mesh-reports": ({ protocols }) => hasSetting(protocols, "report"),
   batches: ({ protocols }) => hasSetting(protocols, "batch"),
-  "long-queue": ({ radio }) =>
-    radio.kind === "ieee802154" && hasSetting(radio, "queue", (frames: unknown) => Number(frames) > USUAL_QUEUE_FRAMES),
+  "long-queue": ({ radio }) => {
+    const model = findRadio(radio.kind);
+    const usualFrames = Number(valueAt(model?.parameters, ["queue", "default"]));
+    return model?.hasShortQueue === true && hasSetting(radio, "queue", (frames) => Number(frames) > usualFrames);
+  },
   "uneven-readings": (settings) =>
     !USES.texts(settings) &&
     (USES.logs(settings) ||

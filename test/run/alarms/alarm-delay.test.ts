@@ -168,6 +168,7 @@ describe("test alarms", () => {
       ...star,
       sensor: { ...QUIET.sensor, episode },
       audience: { ...QUIET.audience, testAlarms: { at: "40 min" } },
+      reporting: { crossings: "filtered" },
     };
     const protocols = { "mqtt-sn": { delta: 4, qos: 1 } };
     expect(slowestOf(resultOf({ ...tested, protocols }), "mqtt-sn")).toMatchObject({ isWithheld: true });

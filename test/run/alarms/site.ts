@@ -18,7 +18,7 @@ export function logFolder() {
 export const ONE_NODE = {
   nodes: { count: 1, bootSpread: "0 s", samplingPhase: "aligned", clockDrift: "0 ppm" },
   topology: { kind: "line", link: { kind: "ideal", latency: "5 ms" } },
-  reporting: { silence: "off" },
+  reporting: { silence: "off", crossings: "filtered" },
   warmup: "0 s",
 };
 

@@ -96,11 +96,6 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
     [ALARM, CREEPING, "protocols:", "compare: { deadband: 1 }"],
     [ALARM, CREEPING, "protocols: { resonance: { threshold: 1 units } }"],
     [ALARM, episodes("magnitude: [2, 6]"), DEADBAND],
-    ...["{ mqtt-sn: { delta: 5 } }", "{ resonance: { threshold: 5 units } }"].map((rows) => [
-      ALARM,
-      episodes("magnitude: [4, 6]"),
-      `protocols: ${rows}`,
-    ]),
     [ALARM, episodes("magnitude: [4, 6]", "cycle: { amplitude: 2 }"), DEADBAND],
     ["audience: { alarm: { below: 1 } }", CREEPING, DEADBAND],
     ["audience: { perNode: [{ node: node-2, alarm: { above: 7 } }] }", CREEPING, DEADBAND],

@@ -47,6 +47,13 @@ describe("resume", () => {
 });
 
 describe("resume --fresh", () => {
+  // With this answer, the stored scenario leaves no question open.
+  const ANSWER = "reporting.crossings=filtered";
+  beforeAll(() => {
+    const manifest = documentIn("saved/manifest.json");
+    temporary.write("saved/manifest.json", JSON.stringify({ ...manifest, overrides: [...manifest.overrides, ANSWER] }));
+  });
+
   it("restarts from the scenario, seed, overrides and inputs of an older checkpoint, with the current defaults", async () => {
     const { code, stderr } = await resume("./saved", "--fresh", "--json", "--out", "./fresh");
     expect({ code, stderr }).toEqual({
@@ -57,7 +64,7 @@ describe("resume --fresh", () => {
     const inputs = join(temporary.folder, "traced/inputs/temperature.csv");
     const words = ["run", "./traced/scenario.yaml", "--set", `sensor.file=${inputs}`, "--json"];
     // The seed and override with which `saved` was run.
-    const overrides = ["--seed", "press-2", "--set", "protocols.resonance.threshold=0.1"];
+    const overrides = ["--seed", "press-2", "--set", "protocols.resonance.threshold=0.1", "--set", ANSWER];
     expect((await call(...words, ...overrides, "--out", "./straight")).code).toBe(0);
     expect(settingsIn("fresh/resolved.yaml")).toEqual(settingsIn("straight/resolved.yaml"));
     expect(settingsIn("fresh/resolved.yaml")).not.toEqual(settingsIn("saved/resolved.yaml"));

@@ -24,7 +24,7 @@ duration: 20 min
 warmup: 2 min
 nodes: { count: 16, board: nrf52840, placement: { kind: grid, spacing: 25 m } }
 radio: { kind: ieee802154, listening: lpl }
-channel: { loss: { kind: gilbert-elliott, rate: 30 %, burst: 5 s } }
+channel: { environment: ideal, loss: { kind: gilbert-elliott, rate: 30 %, burst: 5 s } }
 battery: cr2032
 sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 10 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
 encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }

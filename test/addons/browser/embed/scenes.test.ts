@@ -22,6 +22,7 @@ channel: { environment: ideal }
 radio: { kind: ieee802154, listening: lpl }
 sensor: { kind: csv, file: a.csv, timestamp: time, value: value }
 audience: { alarm: { above: 25 } }
+reporting: { crossings: filtered }
 protocols: { deadband: { delta: 10 } }
 `;
 

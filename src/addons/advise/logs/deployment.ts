@@ -33,6 +33,8 @@ export function applyDeployment(drafted: FreeSettings, deployment: Deployment, c
   const { nodes, areaM, battery = USUAL_BATTERY, gateways, alarm, technologies } = deployment;
   const board = deployment.board ?? technologies?.[0].board;
   const radio = technologies?.[0].radio;
+  const rule = alarm ?? ((drafted.audience as FreeSettings | undefined)?.alarm as FreeSettings | undefined);
+  const hasLimit = rule !== undefined && rule.rate === undefined;
   return {
     ...drafted,
     // Settings drafted for another radio do not apply.
@@ -50,8 +52,7 @@ export function applyDeployment(drafted: FreeSettings, deployment: Deployment, c
       : { kind: "linear", capacity: battery },
     ...(alarm && { audience: { ...(drafted.audience as FreeSettings), alarm } }),
     // The search finds thresholds that miss no alarms by themselves, so the firmware need not know the limit.
-    ...(alarm &&
-      alarm.rate === undefined && { reporting: { crossings: "filtered", ...(drafted.reporting as FreeSettings) } }),
+    ...(hasLimit && { reporting: { crossings: "filtered", ...(drafted.reporting as FreeSettings) } }),
   };
 }
 

@@ -41,6 +41,16 @@ it("word anchors are stored for every cell, and `validate` fetches no vocabulary
   expect([hub.requests.length, existsSync(at("cache"))]).toEqual([0, false]);
 });
 
+it("a row's derived copy of an aligned list follows the list's files, in a selection and in a sweep's page", async () => {
+  const { call, digest, json } = await createSite(`[${FOLDER}, ${HUB}]`);
+  const set = ["--set", "protocols.resonance.alignment.anchors=8", "--set", "protocols.other={ kind: send-all }"];
+  const original = await digest("site.yaml", ...set);
+  expect(await digest("site.yaml", ...set, "--only", "resonance")).toBe(original);
+  await json("sweep", "site.yaml", ...ONE_SEED, ...set, "--only", "resonance", "--out", "sweep");
+  expect(await digest("sweep", "--cell", "0", "--seed", "s")).toBe(original);
+  expect((await call("report", "sweep", "--with-log")).code).toBe(0);
+});
+
 it.skipIf(chromiumPath === undefined)(
   "a page simulates from the stored vectors, which it embeds only with the log",
   async () => {

@@ -42,6 +42,7 @@ it("the fixtures of each release have rows in all the tables of that release", (
     "0.16.0": 19,
     "0.17.0": 19,
     "0.18.0": 19,
+    "0.19.0": 19,
   });
 });
 
@@ -105,6 +106,7 @@ const DISTILLED_VECTORS = {
   "0.16.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
   "0.17.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
   "0.18.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
+  "0.19.0": "2c1f8874bc9dafa92e28d82d99ec3d6e88144f8e9bcfc731671a404901cd8af3",
 };
 const DISTILLED_RUNS = RUNS.filter(({ name }) => name === "runs/distilled");
 

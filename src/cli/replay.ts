@@ -30,17 +30,17 @@ export const replay = Command.make(
       return yield* wrongInput("--pcap-from must be before --until.");
     yield* approveCode(flags, [path]);
     if (!selection) return yield* printResult(json, yield* inThread("replayRun", job));
-    const folders = yield* Effect.promise(() => import("../platform/node/output/staged-folder.ts"));
+    const folders = yield* Effect.promise(() => import("../platform/node/output/run-folder.ts"));
     const folder = join(out || path, CAPTURE_FOLDER);
     yield* Effect.acquireUseRelease(
       attemptSync(() => folders.reserveCaptures(out || path)),
       Effect.fnUntraced(function* (staging) {
-        const capture = { ...selection, folder, staging: staging.temporary };
+        const capture = { ...selection, folder, staging: join(staging.temporary, CAPTURE_FOLDER) };
         const result = yield* inThread("replayRun", { ...job, capture });
         if (result.failure === undefined) yield* attemptSync(() => folders.publishCaptures(staging, printNote));
         yield* printResult(json, result);
       }),
-      (staging) => Effect.sync(() => folders.discardStaging(staging)),
+      (staging) => Effect.sync(() => staging[Symbol.dispose]()),
     );
   }),
 ).pipe(Command.withDescription("Repeat a run, and print or verify its digests"));

@@ -10,7 +10,7 @@ import { reportInvariants } from "../features/run/invariant-text.ts";
 import type { RunCommand, RunOutcome } from "../features/run/run-job.ts";
 import type { Request } from "../platform/node/command.ts";
 import { withSlashes } from "../platform/node/display-path.ts";
-import type { StagingFolder } from "../platform/node/output/staged-folder.ts";
+import type { Staging } from "../platform/node/output/staging.ts";
 import type { RunResult } from "../run/result/result.ts";
 import { CAPTURE_FOLDER, REPORT_FILE } from "../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../study/store/store-file.ts";
@@ -186,10 +186,10 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
     if (!mayTry || findAffected(result).length === 0) return "";
     return `    Changes: --try${missesLimits(result) ? "\nTo search for settings within the limits: sweep FILE --tune" : ""}`;
   };
-  const simulate = (staging?: StagingFolder) => {
+  const simulate = (staging?: Staging) => {
     const inside = (folder: string) => join(folder, CAPTURE_FOLDER);
     const capture = selection && { ...selection, folder: inside(flags.out!), staging: inside(staging!.temporary) };
-    return Effect.tap(inThread("runScenarioJob", { ...job, capture, folder: staging?.target }), ({ ignored, notes }) =>
+    return Effect.tap(inThread("runScenarioJob", { ...job, capture, folder: staging?.folder }), ({ ignored, notes }) =>
       printToStderr(...(isCell ? [] : ignored), ...notes),
     );
   };
@@ -220,34 +220,30 @@ const restrictRequest = Effect.fnUntraced(function* (request: Request, names: re
   );
 });
 
-/** The folder is reserved before the run, and ends up complete or absent. */
+/** The folder is checked before the run, which may take long. */
 const runIntoFolder = Effect.fnUntraced(function* (
   folder: string,
-  simulate: (staging: StagingFolder) => Effect.Effect<RunOutcome, Failure>,
+  simulate: (staging: Staging) => Effect.Effect<RunOutcome, Failure>,
   show: Awaited<ReturnType<typeof loadResultPrinter>>,
   trialHint: (result: RunResult) => string,
 ) {
-  const { discardStaging, publishFolder, reserveFolder } = yield* Effect.promise(
-    () => import("../platform/node/output/staged-folder.ts"),
-  );
+  const { publishRun, reserveFolder } = yield* Effect.promise(() => import("../platform/node/output/run-folder.ts"));
   return yield* Effect.acquireUseRelease(
     attemptSync(() => reserveFolder(folder)),
     Effect.fnUntraced(function* (staging) {
-      if (staging.cleared.length > 0)
-        yield* printToStderr(`Cleaned up after a killed run (${staging.cleared.join(", ")}).`);
       const outcome = yield* simulate(staging);
       const { files, result, logCopies } = outcome;
       const publish =
         files instanceof Error
           ? Effect.fail(toFailure(files))
-          : attemptSync(() => publishFolder(staging, files!, printNote));
+          : attemptSync(() => publishRun(staging, files!, printNote));
       // Print the results even if the disk is full: the run may have taken an hour.
       yield* Effect.tapError(publish, () => show(result));
       const where = `Report: ${join(folder, REPORT_FILE)}    Details: ${shellCommand("npx resonance report", withSlashes(folder))} --full${trialHint(result)}`;
       yield* Effect.ensuring(show(result), printToStderr(...disclosureLines(logCopies), where));
       return outcome;
     }),
-    (staging) => Effect.sync(() => discardStaging(staging)),
+    (staging) => Effect.sync(() => staging[Symbol.dispose]()),
   );
 });
 

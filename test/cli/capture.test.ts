@@ -1,7 +1,6 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { hostname } from "node:os";
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { HAS_TSHARK, readFields } from "../support/tshark.ts";
@@ -82,11 +81,8 @@ describe("run --pcap", () => {
     expect((await call(...words)).code).toBe(2);
     expect((await call("replay", "./again", "--pcap")).code).toBe(2);
     rmSync(at("again", "capture", "mine.pcapng"));
-    // The draft that a killed replay leaves behind.
-    mkdirSync(at("again", ".capture-x"));
-    writeFileSync(at("again", ".capture-x", ".draft"), JSON.stringify({ host: hostname(), pid: 2 ** 30 }));
     expect((await call(...words)).code).toBe(0);
-    expect(existsSync(at("again", "capture"))).toBe(false);
+    expect(readdirSync(at("again", "capture"))).toEqual([]);
   });
 
   it.each([
@@ -149,7 +145,8 @@ describe("replay --pcap", () => {
     const file = temporary.write("long.yaml", SCENARIO.replace("1 min", "20 d"));
     const child = spawn(process.execPath, [launcher, "replay", file, "--pcap", "--out", at("stopped")]);
     try {
-      const isWriting = () => drafts("stopped").some((draft) => existsSync(at("stopped", draft, "a.pcapng")));
+      const isWriting = () =>
+        drafts("stopped").some((draft) => existsSync(at("stopped", draft, "capture", "a.pcapng")));
       await vi.waitUntil(isWriting, { timeout: 100_000 });
       child.kill("SIGINT");
       const [code] = await once(child, "close");

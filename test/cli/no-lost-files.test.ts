@@ -1,9 +1,20 @@
 /**
  * No command replaces or removes a file that the user wrote or changed. Every command is listed here, as one that writes or as one that
- * does not. The user's file is planted before the command, while it works, and as an edit of each output.
+ * does not. The user's file is planted before the command, while it works, and as an edit of each output. Each folder
+ * keeps its identity, and each folder and file its mode.
  */
 import { spawnSync } from "node:child_process";
-import fs, { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import fs, {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { hostname } from "node:os";
 import { basename, dirname, join, relative } from "node:path";
@@ -66,6 +77,7 @@ const READERS = [
 /** A sweep adds its results to this database, and replaces no content of it. */
 const isStore = (path: string) => basename(path) === "results.sqlite";
 
+const LAUNCHER = join(import.meta.dirname, "../../src/cli/resonance.mjs");
 const MINE = "my own work";
 
 sweepHere();
@@ -182,6 +194,34 @@ describe.each(WRITERS)("$line", ({ line, after, main, code = 0, isOnce = false }
     expect([...hashesIn(out).keys()]).toEqual(outputs);
   });
 
+  it.skipIf(isOnce || process.platform === "win32")("keeps the identity and mode of what it writes into", async () => {
+    restore(finished);
+    const paths = ["", ...readdirSync(out, { recursive: true })].map((path) => join(out, path));
+    for (const path of paths) chmodSync(path, statSync(path).isDirectory() ? 0o2710 : 0o604);
+    const describePath = (path) => {
+      const stats = statSync(path);
+      return [path, stats.mode, stats.isDirectory() && stats.ino];
+    };
+    const before = paths.map(describePath);
+    expect((await call(line)).code).toBe(code);
+    expect(paths.map(describePath)).toEqual(before);
+  });
+
+  // A thread has no working directory of its own, so this needs a process.
+  it.runIf(/ \.\/o(\/run|\/sweep|\/merged)?( |$)/.test(line))("writes into the working directory as `.`", async () => {
+    restore(prepared);
+    const [target] = /\.\/o\S*/.exec(line)!;
+    const cwd = join(temporary.folder, target);
+    mkdirSync(cwd, { recursive: true });
+    chmodSync(cwd, 0o700);
+    const { ino, mode } = statSync(cwd);
+    const words = line.split(" ").map((word) => (word === target ? "." : word.replace(/^\.(?=\/)/, temporary.folder)));
+    const ended = spawnSync(process.execPath, [LAUNCHER, ...words], { cwd, encoding: "utf8" });
+    expect(ended.status, ended.stderr).toBe(code);
+    expect(statSync(cwd)).toMatchObject({ ino, mode });
+    expect([...hashesIn(out).keys()]).toEqual(outputs);
+  });
+
   it("keeps a file that was there before", async () => {
     for (const path of [mainPath, ...outputs.filter(isStore).slice(0, 1)]) {
       restore(prepared);
@@ -213,7 +253,8 @@ describe.each(WRITERS)("$line", ({ line, after, main, code = 0, isOnce = false }
 
   it("keeps an edit of each output", async () => {
     const lost = [];
-    for (const path of outputs.filter((path) => !isStore(path))) {
+    // A damaged ledger counts as missing, and is written again.
+    for (const path of outputs.filter((path) => !isStore(path) && !path.endsWith(".resonance.json"))) {
       restore(finished);
       const edited = Buffer.concat([readFileSync(join(out, path)), Buffer.from(`\n# ${MINE}\n`)]);
       plant(path, edited);
@@ -242,8 +283,8 @@ it("a run keeps a sweep that was written into its folder meanwhile", async () =>
   const copySweep = () => cpSync(join(temporary.folder, "swept"), join(out, "all/sweep"), { recursive: true });
   const { code, stdout } = await interrupt("run ./a.yaml --out ./o/all", copySweep);
   expect(hashesIn(join(out, "all/sweep"))).toEqual(hashesIn(join(temporary.folder, "swept")));
-  expect({ code, stdout }).toEqual({ code: 2, stdout: (await call("run ./a.yaml")).stdout });
-  expect((await call("replay ./o/all-new --verify")).code).toBe(0);
+  expect({ code, stdout }).toEqual({ code: 0, stdout: (await call("run ./a.yaml")).stdout });
+  expect((await call("replay ./o/all --verify")).code).toBe(0);
 });
 
 it.each([
@@ -252,7 +293,7 @@ it.each([
   [SWEEP, "results ./swept --out ./o/sweep/scenario.yaml"],
   [SWEEP, "results ./o/sweep --out ./o/sweep/results.sqlite"],
   [SWEEP, "encoders --encoder letter-grams --out ./o/sweep"],
-  [`${RUN} + results ./swept --out ./o/run/all.csv`, RUN],
+  [`${RUN} + results ./swept --out ./o/run/tables/all.csv`, RUN],
   ["init ./log.csv --out ./o/site.yaml", "results ./swept --out ./o/site.yaml"],
 ])("the output of `%s` is not replaced by `%s`", async (first, second) => {
   rmSync(out, { recursive: true, force: true });
@@ -285,7 +326,7 @@ it.each([
 it("an empty file, as `mktemp` makes it, is replaced, and so are the temporary files of a killed command", async () => {
   rmSync(out, { recursive: true, force: true });
   plant("all.csv", "");
-  plant(`.resonance-${hostname()}-${spawnSync(process.execPath, ["-e", ""]).pid}-0-0.part`);
+  plant(`.resonance-${hostname()}-${spawnSync(process.execPath, ["-e", ""]).pid}-abc123/all.csv`);
   expect((await call("results ./swept --out ./o/all.csv")).code).toBe(0);
   expect([...hashesIn(out).keys()]).toEqual([".resonance.json", "all.csv"]);
 });

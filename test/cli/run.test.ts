@@ -229,17 +229,14 @@ protocols: { send-all: }
         output += String(bytes);
       });
     }
-    const stagingFolders = () => readdirSync(temporary.folder).filter((name) => name.startsWith(".long-"));
-    while (stagingFolders().length === 0 && child.exitCode === null)
-      await new Promise((resolve) => setTimeout(resolve, 20));
+    while (!existsSync(out) && child.exitCode === null) await new Promise((resolve) => setTimeout(resolve, 20));
     // Lets the simulation start even on a busy machine: Node can crash if a thread is terminated while it loads its modules.
     await new Promise((resolve) => setTimeout(resolve, 2000));
     child.kill("SIGINT");
     const code = await new Promise((resolve) => child.on("close", resolve));
-    expect({ code, output, stagingFolders: stagingFolders(), exists: existsSync(out) }).toEqual({
+    expect({ code, output, exists: existsSync(out) }).toEqual({
       code: 130,
       output: "Interrupted; nothing was written.\n",
-      stagingFolders: [],
       exists: false,
     });
   });

@@ -1,18 +1,14 @@
 /** The library's `writeResults`. */
 
-import { discardStaging, publishFolder, reserveFolder } from "../../platform/node/output/staged-folder.ts";
+import { publishRun, reserveFolder } from "../../platform/node/output/run-folder.ts";
 import type { Run } from "./run.ts";
 import { buildRunFiles } from "./run-files.ts";
 
 /**
- * Writes a run to a folder atomically, as `resonance run --out` does, replacing older results.
- * @throws {FolderError} if it is not writable or holds anything but unchanged results
+ * Writes a run into a folder, as `resonance run --out` does, replacing older results.
+ * @throws {FolderError} if it is not writable, or a file of the user's is in the way
  */
 export async function writeResults(folder: string, run: Run): Promise<void> {
-  const draft = reserveFolder(folder);
-  try {
-    publishFolder(draft, await buildRunFiles(run, folder));
-  } finally {
-    discardStaging(draft);
-  }
+  using staging = reserveFolder(folder);
+  publishRun(staging, await buildRunFiles(run, folder));
 }

@@ -20,6 +20,7 @@ import type { FileTexts } from "../../run/site/file-texts.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
+import { requireComplete } from "../../run/store/store-error.ts";
 import { upgradeScenario } from "../../run/store/upgrade-run.ts";
 
 /** The settings that apply from one instant until the next part. */
@@ -129,6 +130,7 @@ function openFolder(folder: string, set: readonly string[]): StoredParts {
 }
 
 function openCheckpoint(file: string, set: readonly string[]): StoredParts {
+  requireComplete(dirname(file));
   let text: string;
   try {
     text = readFileSync(file, "utf8");

@@ -5,6 +5,8 @@ export const RESULT_FILE = "result.json";
 export const SCENARIO_FILE = "scenario.yaml";
 export const RESOLVED_FILE = "resolved.yaml";
 export const MANIFEST_FILE = "manifest.json";
+/** Present only while a run replaces the folder's files, or if it was interrupted then. */
+export const INCOMPLETE_FILE = "INCOMPLETE.txt";
 /** A sweep's folder has this file, and no manifest. */
 export const SWEEP_RESULTS_FILE = "results.sqlite";
 /** Present only if a checkpoint was requested. */
@@ -83,6 +85,19 @@ export const REQUIRED_FILES: readonly string[] = [
 ];
 
 export const OPTIONAL_FILES: readonly string[] = [CHECKPOINT_FILE, ...OPTIONAL_TABLES.map(tableFile)];
+
+/** All that a run can write: these files, and others in {@link RUN_SUBFOLDERS}. */
+export const RUN_FILES: readonly string[] = [
+  ...[RESULT_FILE, SCENARIO_FILE, RESOLVED_FILE, MANIFEST_FILE],
+  ...[CHECKPOINT_FILE, REPORT_FILE, LOG_FILE, INCOMPLETE_FILE],
+];
+export const RUN_SUBFOLDERS: readonly string[] = [
+  TABLES_FOLDER,
+  INPUTS_FOLDER,
+  CHARTS_FOLDER,
+  TRACE_FOLDER,
+  CAPTURE_FOLDER,
+];
 
 /** File contents by relative path. */
 export type FolderFiles = { readonly [path: string]: string | Uint8Array };

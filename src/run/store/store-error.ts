@@ -1,3 +1,7 @@
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { INCOMPLETE_FILE } from "./result-folder.ts";
+
 /** Thrown when stored results cannot be read. */
 export class StoreError extends Error {
   override readonly name = "StoreError";
@@ -15,4 +19,11 @@ export class StoreError extends Error {
     this.expected = expected;
     this.hint = hint;
   }
+}
+
+/** @throws {StoreError} if the folder's files may belong to two runs */
+export function requireComplete(folder: string): void {
+  if (statSync(join(folder, INCOMPLETE_FILE), { throwIfNoEntry: false }) === undefined) return;
+  const hint = `repeat the run that was interrupted while it wrote them; to use a file all the same, delete ${INCOMPLETE_FILE}`;
+  throw new StoreError(folder, "incomplete results", "those of a finished run", hint);
 }

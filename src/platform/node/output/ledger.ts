@@ -2,13 +2,13 @@
  * The ledger of a folder has the content hashes of the files that each command wrote there. It decides the one rule of this program's
  * output: a file is replaced or removed only if its content is what the same command wrote.
  */
-import { createHash } from "node:crypto";
-import { closeSync, existsSync, lstatSync, openSync, readFileSync, readSync, statSync } from "node:fs";
+import { lstatSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { restoreContent } from "../../../run/store/line-ends.ts";
-import { replaceFile } from "../fs-helpers.ts";
+import { renamePath } from "../fs-helpers.ts";
+import { hashFile } from "../text-file.ts";
 import { tryRead } from "../try-read.ts";
-import { FolderError } from "./write-errors.ts";
+import { adoptPermissions, openStaging, stageFiles } from "./staging.ts";
 
 export const LEDGER_FILE = ".resonance.json";
 const ABOUT = "Files written here by resonance-sim, with their SHA-256 hashes. It never overwrites other files.";
@@ -24,7 +24,6 @@ export type FileState = "absent" | "unchanged" | "unverified" | "foreign";
 
 /** No editor converts the line ends of a larger file, which might not fit in a string. Our choice. */
 const MAX_EDITED_BYTES = 2 ** 28;
-const CHUNK_BYTES = 2 ** 20;
 
 /** Compares a file's present content with the record. */
 export function judgeFile(folder: string, path: string, ledger: FileHashes): FileState {
@@ -35,31 +34,14 @@ export function judgeFile(folder: string, path: string, ledger: FileHashes): Fil
   if (!stats?.isFile() || !Object.hasOwn(ledger, path)) return "foreign";
   const accepted = ledger[path];
   if (accepted.length === 0) return "unverified";
-  if (accepted.includes(hashOf(file))) return "unchanged";
+  if (accepted.includes(hashFile(file))) return "unchanged";
   return stats.size < MAX_EDITED_BYTES && restoreContent(readFileSync(file), accepted) ? "unchanged" : "foreign";
-}
-
-/** The SHA-256 of a file's content. It reads in chunks, since a capture or an export can exceed a buffer. */
-export function hashOf(file: string): string {
-  const hash = createHash("sha256");
-  const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
-  const handle = openSync(file, "r");
-  try {
-    for (let bytes = readSync(handle, chunk); bytes > 0; bytes = readSync(handle, chunk))
-      hash.update(chunk.subarray(0, bytes));
-  } finally {
-    closeSync(handle);
-  }
-  return hash.digest("hex");
 }
 
 /** Stored folders have a sweep's files under this key. */
 const keyOf = (writer: Writer): string => (writer === "sweep" ? "files" : writer);
 
-/**
- * A command's part of the ledger; `undefined` if it has none.
- * @throws {FolderError} if the ledger is damaged
- */
+/** A command's part of the ledger; `undefined` if it has none. */
 export function readLedger(folder: string, writer: Writer): FileHashes | undefined {
   return readParts(folder)[keyOf(writer)];
 }
@@ -70,21 +52,19 @@ export function writeLedger(folder: string, writer: Writer, files: FileHashes): 
   if (JSON.stringify(parts[keyOf(writer)]) === JSON.stringify(files)) return;
   const ledger = { about: ABOUT, ...parts, [keyOf(writer)]: files };
   try {
-    replaceFile(join(folder, LEDGER_FILE), `${JSON.stringify(ledger, undefined, 2)}\n`);
+    using staging = openStaging(folder);
+    stageFiles(staging, { [LEDGER_FILE]: `${JSON.stringify(ledger, undefined, 2)}\n` });
+    adoptPermissions(staging, LEDGER_FILE);
+    renamePath(join(staging.temporary, LEDGER_FILE), join(folder, LEDGER_FILE));
   } catch (error) {
     // In a shared folder such as /tmp, the ledger can be another user's. The files then stay unrecorded, which is safe.
     if ((error as NodeJS.ErrnoException).code !== "EPERM") throw error;
   }
 }
 
+/** A damaged ledger, as after a merge conflict, counts as missing. That is safe, since it then permits nothing. */
 function readParts(folder: string): { readonly [key: string]: FileHashes | undefined } {
-  const file = join(folder, LEDGER_FILE);
-  if (!existsSync(file)) return {};
-  const text = readFileSync(file, "utf8");
-  const { about, ...parts } = tryRead(() => JSON.parse(text)) ?? {};
+  const { about, ...parts } = tryRead(() => JSON.parse(readFileSync(join(folder, LEDGER_FILE), "utf8"))) ?? {};
   const isPart = (part: unknown): boolean => part instanceof Object && Object.values(part).every(Array.isArray);
-  if (typeof about === "string" && Object.values(parts).every(isPart)) return parts;
-  throw new FolderError(
-    `Nothing was written to ${folder}: ${LEDGER_FILE}, which lists the files that resonance may replace there, is damaged. Restore it, move it away, or write to another folder.`,
-  );
+  return typeof about === "string" && Object.values(parts).every(isPart) ? parts : {};
 }

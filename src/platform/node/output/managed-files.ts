@@ -6,23 +6,24 @@ import {
   cpSync,
   existsSync,
   lstatSync,
+  mkdirSync,
   realpathSync,
   rmSync,
   statSync,
-  writeFileSync,
 } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type FolderFiles, isInputCopy } from "../../../run/store/result-folder.ts";
 import { makeFolder, renamePath } from "../fs-helpers.ts";
 import { systemReason } from "../system-reason.ts";
-import { draftFile, prepareDrafts } from "./drafts.ts";
-import { type FileHashes, hashOf, judgeFile, readLedger, type Writer, writeLedger } from "./ledger.ts";
+import { hashFile } from "../text-file.ts";
+import { type FileHashes, judgeFile, readLedger, type Writer, writeLedger } from "./ledger.ts";
+import { adoptPermissions, listFiles, openStaging, type Staging, stageFiles } from "./staging.ts";
 import { deriveLedger } from "./unrecorded-files.ts";
 import { FolderError } from "./write-errors.ts";
 
 /** Receives the earlier outputs whose content was not recorded, since the user may have changed them. */
-export const EARLIER_FOLDER = "earlier-files";
+const EARLIER_FOLDER = "earlier-files";
 /** Receives an output that cannot take its place. */
 const UNPLACED_FOLDER = "new-files";
 
@@ -37,9 +38,6 @@ export interface OutputOptions {
   readonly remedy?: string;
   readonly onNote?: ((sentence: string) => void) | undefined;
 }
-
-/** Finished temporary files, by the relative path that each is meant for. */
-export type DraftFiles = { readonly [path: string]: string };
 
 /**
  * The files of a command in a folder.
@@ -80,7 +78,7 @@ export function checkFiles(folder: string, paths: readonly string[], options: Ou
 }
 
 /** Names the files that are in the way, and why they are. */
-export function describeObstacle(folder: string, foreign: readonly string[], ledger: FileHashes): string {
+function describeObstacle(folder: string, foreign: readonly string[], ledger: FileHashes): string {
   const list = (paths: readonly string[]): string =>
     shortList(paths.map((path) => (isFolder(join(folder, path)) ? "the folder " : "") + join(folder, path)));
   const { changed, other } = Object.groupBy(foreign, (path) => (Object.hasOwn(ledger, path) ? "changed" : "other"));
@@ -100,78 +98,77 @@ export function describeObstacle(folder: string, foreign: readonly string[], led
  * @throws as {@link placeFiles}
  */
 export function writeManaged(folder: string, files: FolderFiles, options: OutputOptions = {}): void {
-  const paths = Object.keys(files).filter((path) => !isInput(folder, path, options.input));
-  const drafts: { [path: string]: string } = {};
-  try {
-    prepareDrafts(folder);
-    for (const path of paths) {
-      drafts[path] = draftFile(folder);
-      writeFileSync(drafts[path], files[path]);
-    }
-    placeFiles(folder, drafts, options);
-  } finally {
-    for (const draft of Object.values(drafts)) rmSync(draft, { force: true });
-  }
+  using staging = openStaging(folder);
+  const outputs = Object.entries(files).filter(([path]) => !isInput(folder, path, options.input));
+  stageFiles(staging, Object.fromEntries(outputs));
+  placeFiles(staging, options);
 }
 
 /**
- * Moves finished files into place, if all that they replace is the command's own at this moment.
+ * Moves the staged files into place, if all that they replace is the command's own at this moment.
  * @throws {FolderError} if not, or if a move fails; the message names the folder that then has the files
  */
-export function placeFiles(folder: string, drafts: DraftFiles, options: OutputOptions = {}): void {
-  try {
-    replaceOwnFiles(folder, drafts, options);
-  } catch (error) {
-    const unplaced = Object.entries(drafts).filter(([, draft]) => existsSync(draft));
-    if (unplaced.length === 0) throw error;
-    const kept = unusedPath(join(folder, UNPLACED_FOLDER));
-    for (const [path, draft] of unplaced) moveFile(draft, join(kept, path));
-    throw keptError(error, folder, unplaced.length === 1 ? join(kept, unplaced[0][0]) : kept);
-  }
+export function placeFiles(staging: Staging, options: OutputOptions = {}): void {
+  keepOnFailure(staging, () => replaceOwnFiles(staging, options));
 }
 
-function replaceOwnFiles(folder: string, drafts: DraftFiles, options: OutputOptions): void {
+function replaceOwnFiles(staging: Staging, options: OutputOptions): void {
+  const { folder, temporary } = staging;
   const { writer = "sweep", onNote } = options;
-  const paths = Object.keys(drafts);
-  const hashes = Object.fromEntries(paths.map((path) => [path, [hashOf(drafts[path])]]));
+  const paths = listFiles(temporary);
+  const hashes = Object.fromEntries(paths.map((path) => [path, [hashFile(join(temporary, path))]]));
   const ledger = openLedger(folder, options, paths);
   const { foreign = [], unverified = [] } = Object.groupBy(paths, (path) => judgeFile(folder, path, ledger));
   if (foreign.length > 0) throw new FolderError(describeObstacle(folder, foreign, ledger));
-  for (const path of paths) makeFolder(dirname(join(folder, path)));
+  for (const path of paths) {
+    makeFolder(dirname(join(folder, path)));
+    adoptPermissions(staging, path);
+  }
   const isWorthKeeping = (path: string): boolean =>
-    statSync(join(folder, path)).size > 0 && hashOf(join(folder, path)) !== hashes[path][0];
+    statSync(join(folder, path)).size > 0 && hashFile(join(folder, path)) !== hashes[path][0];
   keepEarlier(folder, unverified.filter(isWorthKeeping), onNote);
   // Both contents are accepted meanwhile, so that the ledger stays valid if the process dies.
-  const both = paths.map((path) => [path, [...new Set([...(ledger[path] ?? []), ...hashes[path]])]]);
+  const earlier = (path: string): readonly string[] =>
+    unverified.includes(path) && existsSync(join(folder, path)) ? [hashFile(join(folder, path))] : (ledger[path] ?? []);
+  const both = paths.map((path) => [path, [...new Set([...earlier(path), ...hashes[path]])]]);
   writeLedger(folder, writer, { ...ledger, ...Object.fromEntries(both) });
-  for (const path of paths) renamePath(drafts[path], join(folder, path));
+  for (const path of paths) renamePath(join(temporary, path), join(folder, path));
   // Another process may have added its files meanwhile.
   const present = Object.entries(readLedger(folder, writer) ?? {}).filter(([path]) => existsSync(join(folder, path)));
   writeLedger(folder, writer, { ...Object.fromEntries(present), ...hashes });
 }
 
-/** The error for a finished output that could not take its place in `target`, and is in `kept` instead. */
-export function keptError(cause: unknown, target: string, kept: string): FolderError {
-  const problem =
-    cause instanceof FolderError
-      ? cause.message
-      : `The output could not be moved to ${target}: ${systemReason(cause)}.`;
-  return new FolderError(`${problem} The new output is kept in ${kept}.`, { cause });
+/**
+ * Takes a step towards placing finished files. If that fails, their staging folder stays, under a visible name.
+ * @throws {FolderError} that names it
+ */
+export function keepOnFailure({ folder, temporary }: Staging, step: () => void): void {
+  try {
+    step();
+  } catch (cause) {
+    const unplaced = listFiles(temporary);
+    if (unplaced.length === 0) throw cause;
+    const kept = unusedPath(join(folder, UNPLACED_FOLDER));
+    renamePath(temporary, kept);
+    const problem =
+      cause instanceof FolderError
+        ? cause.message
+        : `The output could not be moved to ${folder}: ${systemReason(cause)}.`;
+    const where = unplaced.length === 1 ? join(kept, unplaced[0]) : kept;
+    throw new FolderError(`${problem} The new output is kept in ${where}.`, { cause });
+  }
 }
 
-/**
- * Moves earlier outputs whose content was not recorded out of the way.
- * @param from the folder that has them now
- */
-export function keepEarlier(
-  folder: string,
-  paths: readonly string[],
-  onNote: OutputOptions["onNote"],
-  from = folder,
-): void {
+/** Moves earlier outputs whose content was not recorded out of the way. */
+function keepEarlier(folder: string, paths: readonly string[], onNote: OutputOptions["onNote"]): void {
   if (paths.length === 0) return;
   const kept = join(folder, EARLIER_FOLDER);
-  for (const path of paths) moveFile(join(from, path), unusedPath(join(kept, path)));
+  // The files may come from a private subfolder.
+  mkdirSync(kept, { recursive: true, mode: 0o700 });
+  for (const path of paths) {
+    makeFolder(dirname(join(kept, path)));
+    renamePath(join(folder, path), unusedPath(join(kept, path)));
+  }
   onNote?.(
     `Moved to ${kept}, since no record shows whether you changed them: ${shortList(paths, 3)}. If you did not, you can delete that folder.`,
   );
@@ -190,11 +187,6 @@ export function copyAside(folder: string, archive: string): string {
   while (existsSync(join(archive, String(number)))) number++;
   cpSync(folder, join(archive, String(number)), { recursive: true });
   return join(archive, String(number));
-}
-
-function moveFile(from: string, to: string): void {
-  makeFolder(dirname(to));
-  renamePath(from, to);
 }
 
 /** The path itself if nothing has it, or else with the first free number: `notes-2.txt`. */

@@ -1,13 +1,14 @@
-/** Writes one file that the user names, such as `results --out all.csv`. The ledger beside it records it. */
+/** Writes one file that the user names, such as `results --out all.csv`. The ledger beside it records it, unless it is theirs from the start. */
 
-import { closeSync, fstatSync, openSync, readFileSync, readSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, fstatSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
-import { basename, dirname, resolve } from "node:path";
-import { resolveLinks } from "../fs-helpers.ts";
+import { basename, dirname, join, resolve } from "node:path";
+import type { FolderFiles } from "../../../run/store/result-folder.ts";
+import { renamePath, resolveLinks } from "../fs-helpers.ts";
 import { systemReason } from "../system-reason.ts";
 import { tryRead } from "../try-read.ts";
-import { draftFile, prepareDrafts } from "./drafts.ts";
 import { checkFiles, type OutputOptions, placeFiles, unusedPath } from "./managed-files.ts";
+import { openStaging, stageFiles } from "./staging.ts";
 import { FolderError, isSystemError } from "./write-errors.ts";
 
 export interface FileOptions extends Required<Pick<OutputOptions, "writer">>, Pick<OutputOptions, "remedy" | "onNote"> {
@@ -45,23 +46,19 @@ export async function writeFile(
   pieces: Iterable<string | Uint8Array>,
   options: FileOptions,
 ): Promise<void> {
-  let draft: string | undefined;
   try {
     const target = followLink(file);
-    prepareDrafts(dirname(target));
-    draft = draftFile(dirname(target));
+    using staging = openStaging(dirname(target));
     {
-      await using handle = await open(draft, "w");
+      await using handle = await open(join(staging.temporary, basename(target)), "w");
       for (const piece of pieces) {
         if (options.signal?.aborted) return;
         await handle.writeFile(piece);
       }
     }
-    placeFiles(dirname(target), { [basename(target)]: draft }, toOutputOptions(options));
+    placeFiles(staging, toOutputOptions(options));
   } catch (error) {
     throw toFileError(error, file);
-  } finally {
-    tryRead(() => draft && rmSync(draft, { force: true })); // Do not mask the original error.
   }
 }
 
@@ -77,6 +74,23 @@ export function addFile(file: string, text: string): string {
       // Otherwise, another process has just taken the name.
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") throw error;
     }
+  }
+}
+
+/**
+ * Creates a folder that is the user's from the start. It appears complete or not at all.
+ * @throws {FolderError} if the name is taken, or the parent is not writable
+ */
+export function addFolder(folder: string, files: FolderFiles): void {
+  try {
+    const target = resolveLinks(folder);
+    using staging = openStaging(dirname(target));
+    const name = basename(target);
+    stageFiles(staging, Object.fromEntries(Object.entries(files).map(([path, text]) => [`${name}/${path}`, text])));
+    if (existsSync(target)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
+    renamePath(join(staging.temporary, name), target);
+  } catch (error) {
+    throw toFileError(error, folder);
   }
 }
 

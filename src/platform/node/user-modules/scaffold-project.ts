@@ -5,7 +5,7 @@ import { basename, join, relative, resolve, sep } from "node:path";
 import type { CustomFamily } from "../../../../sim/protocol/custom/custom-kind.ts";
 import { PACKAGE_ROOT } from "../../../bundle/bundled.mjs";
 import { isBuiltIn } from "../../../scenario/custom-kinds.ts";
-import { createFolder } from "../output/staged-folder.ts";
+import { addFolder } from "../output/single-file.ts";
 import { FolderError } from "../output/write-errors.ts";
 
 /** Valid both as a protocol name and as an npm package name. */
@@ -66,7 +66,7 @@ export function scaffoldProject(family: CustomFamily | "firmware", folder: strin
           [".gitignore", "node_modules/\nout/\n"],
         ]);
   if (HUNTED_FAMILIES.includes(family)) files.set("vitest.config.js", VITEST_CONFIG);
-  createFolder(folder, Object.fromEntries(files));
+  addFolder(folder, Object.fromEntries(files));
   return [...files.keys()];
 }
 

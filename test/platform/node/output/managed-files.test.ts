@@ -33,7 +33,11 @@ describe("managed files in a shared folder", () => {
 
   it("are removed only if they are unchanged, inside the folder and not the input", () => {
     const folder = join(base, "out");
-    writeManaged(folder, { "a.svg": "1", "edited.svg": "1", "input.yaml": "1", "../outside.svg": "1" });
+    writeManaged(folder, { "a.svg": "1", "edited.svg": "1", "input.yaml": "1" });
+    write("outside.svg", "1");
+    const ledger = JSON.parse(read("out/.resonance.json"));
+    ledger.files["../outside.svg"] = ledger.files["a.svg"];
+    write("out/.resonance.json", JSON.stringify(ledger));
     for (const name of ["out/edited.svg", "out/own.svg"]) write(name, "precious");
     expect(removeManaged(folder, () => true, { input: join(folder, "input.yaml") })).toEqual({
       removed: ["a.svg"],
@@ -43,12 +47,16 @@ describe("managed files in a shared folder", () => {
     expect(read("outside.svg")).toBe("1");
   });
 
-  it("are not blamed for a damaged ledger", () => {
-    writeManaged(base, { "a.svg": "1" });
-    write(".resonance.json", read(".resonance.json").slice(0, 20));
-    expect(() => writeManaged(base, { "a.svg": "2" })).toThrow(".resonance.json");
-    expect(read("a.svg")).toBe("1");
-  });
+  it.each(["{", "<<<<<<< HEAD\n{}", "[]", '{ "about": "", "files": { "a.svg": 1 } }'])(
+    "are the user's if the ledger is damaged (%j), and new ones are written",
+    (damaged) => {
+      writeManaged(base, { "a.svg": "1" });
+      write(".resonance.json", damaged);
+      expect(() => checkFiles(base, ["a.svg"])).toThrow("a.svg");
+      for (const content of ["1", "2"]) writeManaged(base, { "b.svg": content });
+      expect(["a.svg", "b.svg"].map(read)).toEqual(["1", "2"]);
+    },
+  );
 
   it("are replaced repeatedly, until the user edits them", () => {
     write("notes.txt", "precious");
@@ -107,6 +115,6 @@ describe("managed files in a shared folder", () => {
     rmSync(join(base, "data"));
     writeManaged(base, { "data/settings.csv": "2", "report.html": "2" });
     expect(read("report.html")).toBe("2");
-    expect(readdirSync(base).filter((name) => name.endsWith(".part"))).toEqual([]);
+    expect(readdirSync(base).filter((name) => name.startsWith(".resonance-"))).toEqual([]);
   });
 });

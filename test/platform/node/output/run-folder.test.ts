@@ -1,5 +1,4 @@
-// `reserveFolder` creates a hidden staging folder (a draft), and `publishFolder` moves it into place. A draft's `.draft` file, the owner
-// mark, names the host and process that write it.
+// `reserveFolder` checks a folder and creates a hidden staging folder in it, and `publishRun` moves the files into place.
 
 import { spawnSync } from "node:child_process";
 import {
@@ -9,7 +8,6 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
-  renameSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -19,12 +17,7 @@ import { hostname, tmpdir } from "node:os";
 import { basename, join, normalize } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { writeRunPage } from "../../../../src/features/run/write-page.ts";
-import {
-  discardStaging,
-  ownerMark,
-  publishFolder,
-  reserveFolder,
-} from "../../../../src/platform/node/output/staged-folder.ts";
+import { publishRun, reserveFolder } from "../../../../src/platform/node/output/run-folder.ts";
 import { FolderError } from "../../../../src/platform/node/output/write-errors.ts";
 import { REQUIRED_FILES } from "../../../../src/run/store/result-folder.ts";
 
@@ -56,11 +49,12 @@ const files = (mark: string) => ({
   }),
 });
 
-/** The owner mark of a process that has exited. */
-function deadMark(): string {
-  const { pid } = spawnSync(process.execPath, ["-e", ""]);
-  return JSON.stringify({ host: hostname(), pid });
+function publish(folder, files) {
+  using staging = reserveFolder(folder);
+  publishRun(staging, files);
 }
+
+const discard = (staging) => staging[Symbol.dispose]();
 
 /** The message of the FolderError that `act` throws, if any. */
 function failureOf(act: () => unknown): string | undefined {
@@ -74,63 +68,68 @@ function failureOf(act: () => unknown): string | undefined {
 }
 
 describe("a result folder", () => {
-  it("appears only when complete, and leaves no staging folder", () => {
+  it("is created with its parents, and keeps no staging folder", () => {
     const target = join(base, "deep", "out");
-    const draft = reserveFolder(target);
-    expect(existsSync(target)).toBe(false);
-    publishFolder(draft, files("1"));
-    discardStaging(draft);
+    publish(target, files("1"));
     const there = readdirSync(target, { recursive: true }).filter((name) => String(name).includes("."));
     expect(there.sort()).toEqual([".resonance.json", ...Object.keys(files("1"))].map(normalize).sort());
     expect(readdirSync(join(base, "deep"))).toEqual(["out"]);
   });
 
   it("leaves nothing behind when it is discarded", () => {
-    discardStaging(reserveFolder(join(base, "out")));
+    discard(reserveFolder(join(base, "out")));
     expect(readdirSync(base)).toEqual([]);
   });
 
-  it("replaces an empty folder or older results", () => {
+  it("takes results if it is empty or has older ones", () => {
     const target = join(base, "out");
     mkdirSync(target);
     for (const mark of ["1", "2"]) {
-      const draft = reserveFolder(target);
-      publishFolder(draft, files(mark));
-      discardStaging(draft);
+      publish(target, files(mark));
       expect(readFileSync(join(target, "result.json"), "utf8")).toBe(mark);
     }
     expect(readdirSync(base)).toEqual(["out"]);
   });
 
-  it("never replaces a folder with other files", () => {
+  it("takes results beside other files, but not in place of one", () => {
     const target = join(base, "out");
     mkdirSync(target);
-    writeFileSync(join(target, "result.json"), "1");
-    writeFileSync(join(target, "thesis.tex"), "precious");
-    expect(failureOf(() => reserveFolder(target))).toContain(join(target, "thesis.tex"));
-    expect(readdirSync(base)).toEqual(["out"]);
+    for (const own of ["result.json", "thesis.tex"]) writeFileSync(join(target, own), "precious");
+    expect(failureOf(() => reserveFolder(target))).toContain(join(target, "result.json"));
+    expect(readdirSync(target)).toEqual(["result.json", "thesis.tex"]);
+    rmSync(join(target, "result.json"));
+    for (const mark of ["1", "2"]) publish(target, files(mark));
     expect(readFileSync(join(target, "thesis.tex"), "utf8")).toBe("precious");
+  });
+
+  it("loses the files that only the earlier run had, unless the user changed them", () => {
+    const target = join(base, "out");
+    const earlier = ["trace/a.parquet", "inputs/code-1/lib/a.ts", "figures/a.svg", "figures/edited.svg"];
+    publish(target, { ...files("1"), ...Object.fromEntries(earlier.map((path) => [path, "1"])) });
+    writeFileSync(join(target, "figures/edited.svg"), "precious");
+    publish(target, files("2"));
+    expect(earlier.filter((path) => existsSync(join(target, path)))).toEqual(["figures/edited.svg"]);
   });
 
   it("replaces results that Finder or Explorer has shown", () => {
     const target = join(base, "out");
     const hidden = { ".DS_Store": "", "._result.json": "", "inputs/Thumbs.db": "", "desktop.ini": "" };
-    publishFolder(reserveFolder(target), { ...files("1"), ...hidden });
-    publishFolder(reserveFolder(target), files("2"));
-    writeFileSync(join(target, ".notes"), "precious");
-    expect(failureOf(() => reserveFolder(target))).toContain(".notes");
+    publish(target, files("1"));
+    for (const path of Object.keys(hidden)) writeFileSync(join(target, path), "");
+    publish(target, files("2"));
+    expect(readFileSync(join(target, "result.json"), "utf8")).toBe("2");
   });
 
-  it("keeps the new and the old results if it cannot be moved into place", () => {
+  it("keeps the new and the old results if a file appears in the way", () => {
     const target = join(base, "out");
-    publishFolder(reserveFolder(target), files("1"));
-    const draft = reserveFolder(target);
-    writeFileSync(join(draft.temporary, ".draft"), deadMark());
-    mkdirSync(join(`${draft.temporary}-old`, "in the way"), { recursive: true });
-    expect(failureOf(() => publishFolder(draft, files("2")))).toContain(`${target}-new`);
-    discardStaging(draft);
-    discardStaging(reserveFolder(target));
-    expect([target, `${target}-new`].map((one) => readFileSync(join(one, "result.json"), "utf8"))).toEqual(["1", "2"]);
+    publish(target, files("1"));
+    const staging = reserveFolder(target);
+    writeFileSync(join(target, "log.txt"), "precious");
+    const kept = join(target, "new-files");
+    expect(failureOf(() => publishRun(staging, files("2")))).toContain(kept);
+    discard(staging);
+    expect([target, kept].map((one) => readFileSync(join(one, "result.json"), "utf8"))).toEqual(["1", "2"]);
+    expect(existsSync(join(target, "INCOMPLETE.txt"))).toBe(false);
   });
 
   it.runIf(process.platform === "win32" && !existsSync("Q:/"))("is refused at once on a missing drive", () => {
@@ -143,20 +142,20 @@ describe("a result folder", () => {
 
   it("never replaces foreign files under inputs/ or tables/", () => {
     const target = join(base, "out");
-    publishFolder(reserveFolder(target), files("1"));
+    publish(target, files("1"));
     for (const own of ["inputs/mine.csv", "tables/mine.parquet"]) {
       writeFileSync(join(target, own), "precious");
       expect(failureOf(() => reserveFolder(target))).toContain(join(target, own));
       rmSync(join(target, own));
     }
-    discardStaging(reserveFolder(target));
+    discard(reserveFolder(target));
     for (const record of ["manifest.json", ".resonance.json"]) rmSync(join(target, record));
-    expect(failureOf(() => reserveFolder(target))).toContain(join(target, "inputs/readings.csv"));
+    expect(failureOf(() => reserveFolder(target))).toContain(join(target, "result.json"));
   });
 
   it("has its page and charts replaced without changes to other files", () => {
     const target = join(base, "out");
-    publishFolder(reserveFolder(target), {
+    publish(target, {
       ...files("1"),
       "report.html": "1",
       "charts/map.svg": "1",
@@ -182,7 +181,7 @@ describe("a result folder", () => {
 
   it("keeps its page if the new one cannot be written", () => {
     const target = join(base, "out");
-    publishFolder(reserveFolder(target), { ...files("1"), "report.html": "1" });
+    publish(target, { ...files("1"), "report.html": "1" });
     writeFileSync(join(target, "charts"), "in the way");
     const failure = failureOf(() => writeRunPage(target, { "charts/map.svg": "2", "report.html": "2" }));
     expect(failure).toContain(target);
@@ -202,7 +201,7 @@ describe("a result folder", () => {
       if (there === "there") mkdirSync(join(base, there));
       const link = join(base, `link-to-${basename(there)}`);
       symlinkSync(there, link);
-      for (const mark of ["1", "2"]) publishFolder(reserveFolder(link), files(mark));
+      for (const mark of ["1", "2"]) publish(link, files(mark));
       expect(lstatSync(link).isSymbolicLink()).toBe(true);
       expect(readFileSync(join(base, there, "result.json"), "utf8")).toBe("2");
     }
@@ -215,7 +214,7 @@ describe("a result folder", () => {
 
   it("has the same permissions as any new folder", () => {
     const target = join(base, "out");
-    publishFolder(reserveFolder(target), files("1"));
+    publish(target, files("1"));
     mkdirSync(join(base, "plain"));
     expect(statSync(target).mode).toBe(statSync(join(base, "plain")).mode);
   });
@@ -228,57 +227,18 @@ describe("a result folder", () => {
   });
 });
 
-describe("the staging folder of a killed run", () => {
-  const draftBy = (mark: string | undefined, name = ".out-abc123") => {
-    mkdirSync(join(base, name), { recursive: true });
-    writeFileSync(join(base, name, "result.json"), "half");
-    if (mark !== undefined) writeFileSync(join(base, name, ".draft"), mark);
-  };
-
-  it("is removed and reported by the next run", () => {
-    draftBy(deadMark());
-    const draft = reserveFolder(join(base, "out"));
-    expect(draft.cleared).toEqual([".out-abc123"]);
-    discardStaging(draft);
-    expect(readdirSync(base)).toEqual([]);
-  });
+describe("the staging folder of another command", () => {
+  const deadPid = spawnSync(process.execPath, ["-e", ""]).pid;
 
   it.each([
-    ["still running", ownerMark()],
-    ["on another computer", JSON.stringify({ host: `not-${hostname()}`, pid: 1 })],
-    ["not recorded", undefined],
-    ["recorded in an unreadable mark", "{"],
-  ])("is kept if its process is %s", (_, mark) => {
-    draftBy(mark);
-    const draft = reserveFolder(join(base, "out"));
-    expect(draft.cleared).toEqual([]);
-    discardStaging(draft);
-    expect(readdirSync(base)).toEqual([".out-abc123"]);
-  });
-
-  it("is kept if it belongs to another target folder", () => {
-    draftBy(deadMark(), ".outer-abc123");
-    discardStaging(reserveFolder(join(base, "out")));
-    expect(readdirSync(base)).toEqual([".outer-abc123"]);
-  });
-
-  it("is rolled back if the run died while replacing older results", () => {
-    draftBy(deadMark());
-    publishFolder(reserveFolder(join(base, "was")), files("older"));
-    renameSync(join(base, "was"), join(base, ".out-abc123-old"));
-    const draft = reserveFolder(join(base, "out"));
-    expect(readFileSync(join(base, "out", "result.json"), "utf8")).toBe("older");
-    discardStaging(draft);
-    expect(readdirSync(base)).toEqual(["out"]);
-  });
-
-  it("is cleared, keeping the new results, if the run died just after replacing older ones", () => {
-    publishFolder(reserveFolder(join(base, "out")), files("newer"));
-    writeFileSync(join(base, "out", ".draft"), deadMark());
-    publishFolder(reserveFolder(join(base, "was")), files("older"));
-    renameSync(join(base, "was"), join(base, ".out-abc123-old"));
-    discardStaging(reserveFolder(join(base, "out")));
-    expect(readFileSync(join(base, "out", "result.json"), "utf8")).toBe("newer");
-    expect(readdirSync(base)).toEqual(["out"]);
+    ["is removed if its process has ended", `${hostname()}-${deadPid}`, false],
+    ["stays while its process runs", `${hostname()}-${process.pid}`, true],
+    ["stays if it is another computer's", `not-${hostname()}-${deadPid}`, true],
+  ])("%s", (_, owner, stays) => {
+    const other = join(base, `.resonance-${owner}-abc123`);
+    mkdirSync(other);
+    writeFileSync(join(other, "result.json"), "half");
+    publish(base, files("1"));
+    expect(existsSync(other)).toBe(stays);
   });
 });

@@ -57,7 +57,8 @@ function tryToJs(document: ReturnType<typeof parseDocument>): unknown {
   }
 }
 
-function isEqual(a: unknown, b: unknown): boolean {
+/** Whether two values of YAML are equal. An undefined member counts as absent. */
+export function isEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return Object.is(a, b);
   const keys = Object.keys({ ...a, ...b });
   return (

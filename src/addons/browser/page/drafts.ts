@@ -10,9 +10,14 @@ export interface DraftSource {
   readonly pageFiles?: readonly string[];
 }
 
-interface Draft extends DraftSource {
-  readonly text: string;
+export interface Draft {
+  /** The text that was simulated last, unless that is the source's own. */
+  readonly simulated?: string | undefined;
+  /** What has been typed since. */
+  readonly typed?: string | undefined;
 }
+
+type StoredDraft = DraftSource & Draft;
 
 /** Local files share one storage. */
 const KEY = `resonance drafts ${location.pathname}`;
@@ -27,18 +32,20 @@ function tryStorage<Result>(use: (storage: Storage) => Result): Result | undefin
 }
 
 /** The latest comes last. */
-let drafts: readonly Draft[] = tryStorage((storage) => JSON.parse(storage.getItem(KEY) ?? "[]")) ?? [];
+let drafts: readonly StoredDraft[] = tryStorage((storage) => JSON.parse(storage.getItem(KEY) ?? "[]")) ?? [];
 
-const isOf = (source: DraftSource, { name, scenario }: Draft): boolean =>
+const isOf = (source: DraftSource, { name, scenario }: DraftSource): boolean =>
   name === source.name && scenario === source.scenario;
 
-export function readDraft(source: DraftSource): string | undefined {
-  return drafts.find((draft) => isOf(source, draft))?.text;
+export function readDraft(source: DraftSource): Draft {
+  return drafts.find((draft) => isOf(source, draft)) ?? {};
 }
 
-/** @param text `undefined` discards it */
-export function writeDraft(source: DraftSource, text: string | undefined): void {
-  drafts = [...drafts.filter((draft) => !isOf(source, draft)), ...(text === undefined ? [] : [{ ...source, text }])];
+/** Changes those texts of a draft that are given. */
+export function writeDraft(source: DraftSource, changes: Draft): void {
+  const { simulated, typed } = { ...readDraft(source), ...changes };
+  const kept = (typed ?? simulated) === undefined ? [] : [{ ...source, simulated, typed }];
+  drafts = [...drafts.filter((draft) => !isOf(source, draft)), ...kept];
   tryStorage((storage) => storage.setItem(KEY, JSON.stringify(drafts)));
 }
 

@@ -43,6 +43,15 @@ export interface RunSpec {
   readonly unlike?: string;
 }
 
+/** A typed text with the changes of the controls. */
+export interface MergedText {
+  readonly scenario: string;
+  /** The paths of the settings that it has from the controls. */
+  readonly taken: readonly string[];
+  /** The paths of those that the controls changed too, but whose typed values stay. */
+  readonly dropped: readonly string[];
+}
+
 export interface AdviceRequest {
   readonly log: UploadedLog;
   readonly input: AdviceInput;
@@ -56,6 +65,8 @@ export type EngineRequest = { readonly id: number } & (
   | { readonly kind: "settings"; readonly asked: RunSpec }
   /** Writes the overrides into the scenario's text. */
   | { readonly kind: "text"; readonly asked: RunSpec }
+  /** Writes into a typed text what the controls have changed between `base` and `asked`. */
+  | { readonly kind: "merge"; readonly text: string; readonly base: RunSpec; readonly asked: RunSpec }
   /** Runs every protocol on one seed. */
   | { readonly kind: "run"; readonly asked: RunSpec }
   /** Runs one protocol on one seed, with animation data. */
@@ -108,6 +119,7 @@ export type EngineResponse = { readonly id: number } & (
   | ({ readonly kind: "site" } & SiteLayout)
   | ({ readonly kind: "settings" } & AdjustableSettings)
   | { readonly kind: "text"; readonly scenario: string }
+  | ({ readonly kind: "merged" } & MergedText)
   /** Fraction done. */
   | { readonly kind: "progress"; readonly done: number }
   | ({ readonly kind: "reel" } & TraceChunk)

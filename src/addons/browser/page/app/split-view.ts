@@ -64,7 +64,10 @@ export class SplitView {
     addStyleSheet(STYLE);
     this.#engine = engine;
     this.#container = place;
-    this.#editor = new EditPanel(engine, spec, editing, (edited) => this.#restart(edited));
+    this.#editor = new EditPanel(engine, spec, editing, {
+      currentSpec: () => this.#whatIf?.currentSpec() ?? this.#currentSpec,
+      restart: (edited) => this.#restart(edited),
+    });
     this.defaultSpec = spec;
     this.#baseSpec = spec;
     this.#currentSpec = spec;
@@ -221,7 +224,7 @@ export class SplitView {
   }
 
   #updateEditor(): void {
-    if (!this.#panes.edit.section.hidden) void this.#editor.show(this.#currentSpec);
+    if (!this.#panes.edit.section.hidden || this.#editor.hasSimulated) void this.#editor.show(this.#currentSpec);
   }
 }
 

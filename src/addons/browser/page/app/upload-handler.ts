@@ -64,7 +64,8 @@ export class UploadHandler {
     const complete = (text: string) => this.#withFiles(name, text, offered, head.waiting, isCurrent);
     this.#begin(stagePlace, { name, scenario }, source, head.title, complete).show("edit");
     place.scrollIntoView({ block: "start" });
-    const { title } = await checkScenario(this.#stage.engine, { name, scenario: readDraft(source) ?? scenario });
+    const { typed, simulated } = readDraft(source);
+    const { title } = await checkScenario(this.#stage.engine, { name, scenario: typed ?? simulated ?? scenario });
     if (title && head.title.textContent === name) head.title.textContent = title;
   };
 

@@ -1,7 +1,8 @@
-/** The pane in which a page's scenario is edited as text. Typed text is kept until the user discards it. */
+/** The pane in which a page's scenario is edited as text. It keeps the text that was simulated last, and what has been typed since. */
+import { joinList } from "../../../../../models/base/text-format.ts";
 import { addStyleSheet, button, make } from "../dom.ts";
 import { type DraftSource, readDraft, writeDraft } from "../drafts.ts";
-import type { Engine, RunSpec } from "../messages.ts";
+import type { Engine, MergedText, RunSpec } from "../messages.ts";
 import type { OfferedAnswer } from "../offered-answers.ts";
 import { type ProblemActions, renderProblems } from "../problem-list.ts";
 import { checkScenario, fetchResponse } from "../requests.ts";
@@ -19,41 +20,69 @@ export interface Editing {
   readonly onAccepted: (title: string) => void;
 }
 
+/** The rest of the page, which simulates. */
+interface Simulation {
+  /** Its scenario at this moment, with the changes of the controls. */
+  readonly currentSpec: () => RunSpec;
+  /** Replaces that by a valid scenario. */
+  readonly restart: (spec: RunSpec) => void;
+}
+
 export class EditPanel {
   readonly element: HTMLElement;
   readonly #engine: Engine;
   readonly #editing: Editing;
-  readonly #onEdited: (spec: RunSpec) => void;
+  readonly #simulation: Simulation;
   readonly #editor = new ScenarioEditor((text) => this.#keep(text));
   readonly #problems = make("div", { role: "alert" });
   readonly #simulate = button("Simulate this text", () => this.#submit(), { class: "edit-go" });
-  readonly #discard = button("Discard the edits", () => this.#discardDraft());
+  readonly #discard = button("", () => this.#toggleDiscard());
+  readonly #original = button("Show the original text", () => this.#keep(this.#shownText!));
   readonly #note = make("small", {}, "The page’s figures and saved files do not have these edits yet.");
+  readonly #mergeNote = make("small", { role: "status", class: "edit-merged" });
   /** The scenario that the page shows, with the changes of the controls. */
   #shown: RunSpec;
   #shownText: string | undefined;
+  /** The state of the controls that the editor's text has. */
+  #base: RunSpec;
+  /** The text that this panel had simulated last. After a reload there is none, and the page shows its own scenario again. */
+  #submitted: string | undefined;
+  /** What a discard removed, while it can be undone. */
+  #discarded: { readonly typed: string; readonly base: RunSpec } | undefined;
   #submissions = 0;
 
-  /** @param onEdited receives a valid scenario that replaces the shown one */
-  constructor(engine: Engine, shown: RunSpec, editing: Editing, onEdited: (spec: RunSpec) => void) {
+  constructor(engine: Engine, shown: RunSpec, editing: Editing, simulation: Simulation) {
     addStyleSheet(STYLE);
     this.#engine = engine;
-    this.#shown = shown;
+    this.#shown = this.#base = shown;
     this.#editing = editing;
-    this.#onEdited = onEdited;
-    const actions = make("p", { class: "edit-actions" }, this.#simulate, this.#discard, this.#note);
+    this.#simulation = simulation;
+    const buttons = [this.#simulate, this.#discard, this.#original];
+    const actions = make("p", { class: "edit-actions" }, ...buttons, this.#note, this.#mergeNote);
     this.element = make("div", {}, this.#problems, this.#editor.element, actions);
+    this.element.addEventListener("keydown", (event) => {
+      if (this.#discarded === undefined || event.key !== "z" || !(event.ctrlKey || event.metaKey)) return;
+      event.preventDefault();
+      this.#toggleDiscard();
+    });
   }
 
-  /** Follows the page's scenario, unless the user has typed a text that it lacks. */
+  /** Whether the page's scenario is an edited one, which must outlast a reload with the changes of the controls. */
+  get hasSimulated(): boolean {
+    return this.#submitted !== undefined;
+  }
+
+  /** Follows the page's scenario, unless the user has a text that it lacks. */
   async show(spec: RunSpec): Promise<void> {
+    if (spec.scenario !== this.#shown.scenario) this.#base = spec;
     this.#shown = spec;
     this.#shownText = undefined;
-    this.#showEdits();
+    this.#render();
     const text = spec.set?.length ? await this.#writeOverrides(spec) : spec.scenario;
     if (spec !== this.#shown) return;
     this.#shownText = text;
-    if (this.#showEdits() === undefined) this.#setText(text);
+    if (spec.scenario === this.#submitted) writeDraft(this.#editing.source, { simulated: text });
+    this.#render();
   }
 
   showProblems(problems: readonly string[]): void {
@@ -65,23 +94,42 @@ export class EditPanel {
     if (problems.length > 0) this.#problems.scrollIntoView({ block: "nearest" });
   }
 
-  /** Simulates the editor's text, or else shows its errors. */
+  /** Simulates the editor's text with the changes of the controls, or else shows its errors. */
   async #submit(): Promise<void> {
     const { source, complete, onAccepted } = this.#editing;
-    const { text } = this.#editor;
     const submission = ++this.#submissions;
     this.#simulate.disabled = true;
-    const spec = await complete(text, this.#shown);
+    const shown = this.#simulation.currentSpec();
+    await this.#mergeControls(shown);
+    const { text } = this.#editor;
+    const spec = await complete(text, shown);
     const { title, problems } = await checkScenario(this.#engine, spec);
     if (submission !== this.#submissions || !this.element.isConnected) return;
+    if (!haveSameOverrides(shown, this.#simulation.currentSpec())) return this.#submit();
     this.#simulate.disabled = false;
     this.showProblems(problems);
     if (text !== this.#editor.text) this.#withdrawAnswers();
     if (title === undefined) return;
     // Its paths may have become the bare names of its input files.
-    if (readDraft(source) === text) writeDraft(source, spec.scenario);
+    this.#submitted = spec.scenario;
+    writeDraft(source, { simulated: spec.scenario, ...(text === this.#editor.text && { typed: undefined }) });
+    this.#base = spec;
     onAccepted(title);
-    this.#onEdited(spec);
+    this.#simulation.restart(spec);
+  }
+
+  /** Writes into the text what the controls have changed since it last followed them, and names that. */
+  async #mergeControls(asked: RunSpec): Promise<void> {
+    const base = this.#base;
+    const { text } = this.#editor;
+    if (haveSameOverrides(base, asked)) return;
+    const merged = (await fetchResponse(this.#engine, { kind: "merge", text, base, asked }, "merged"))!;
+    if (text !== this.#editor.text) return this.#mergeControls(asked);
+    if (merged.taken.length + merged.dropped.length === 0) return;
+    this.#keep(merged.scenario);
+    this.#base = asked;
+    this.#simulate.disabled = true;
+    this.#mergeNote.textContent = describeMerge(merged);
   }
 
   /** Writes an answer into the text, and tries that. */
@@ -103,26 +151,42 @@ export class EditPanel {
     for (const use of this.#problems.querySelectorAll<HTMLButtonElement>(".problem-answer button")) use.disabled = true;
   }
 
-  #keep(text: string): void {
+  #keep(typed: string | undefined): void {
     // An earlier text may wait for an input file that this one does not read.
     this.#simulate.disabled = false;
     this.#withdrawAnswers();
-    writeDraft(this.#editing.source, text);
-    this.#showEdits();
+    this.#discarded = undefined;
+    this.#mergeNote.textContent = "";
+    writeDraft(this.#editing.source, { typed });
+    this.#render();
   }
 
-  #discardDraft(): void {
-    writeDraft(this.#editing.source, undefined);
-    void this.show(this.#shown);
+  /** Returns to the text that was simulated last, or undoes that. */
+  #toggleDiscard(): void {
+    const undone = this.#discarded;
+    const edits = { typed: this.#editor.text, base: this.#base };
+    this.#keep(undone?.typed);
+    if (undone === undefined) this.#discarded = edits;
+    else this.#base = undone.base;
+    this.#render();
+    this.#discard.focus();
   }
 
-  /** Shows and returns the typed text, if the page's scenario lacks it. */
-  #showEdits(): string | undefined {
-    const draft = readDraft(this.#editing.source);
-    const edits = draft === this.#shown.scenario || draft === this.#shownText ? undefined : draft;
-    this.#discard.hidden = this.#note.hidden = edits === undefined;
-    if (edits !== undefined) this.#setText(edits);
-    return edits;
+  /** Shows the typed text, or else the one that was simulated last, and the buttons that apply to it. */
+  #render(): void {
+    const { source } = this.#editing;
+    const { simulated, typed } = readDraft(source);
+    const isShown = simulated === undefined || this.#shown.scenario === this.#submitted;
+    const unedited = isShown ? this.#shownText : simulated;
+    const hasEdits = typed !== undefined && typed !== unedited;
+    if (!hasEdits && typed !== undefined) writeDraft(source, { typed: undefined });
+    const text = typed ?? unedited;
+    if (text !== undefined) this.#setText(text);
+    if (text !== undefined && text === this.#shownText) this.#base = this.#shown;
+    this.#discard.textContent = this.#discarded === undefined ? "Discard the edits" : "Restore the edits";
+    this.#discard.hidden = !hasEdits && this.#discarded === undefined;
+    this.#original.hidden = isShown || hasEdits || this.#shownText === undefined;
+    this.#note.hidden = isShown ? !hasEdits : text === this.#shownText;
   }
 
   #setText(text: string): void {
@@ -130,6 +194,15 @@ export class EditPanel {
     this.#editor.text = text;
     this.showProblems([]);
   }
+}
+
+const haveSameOverrides = (a: RunSpec, b: RunSpec): boolean => `${a.set ?? []}` === `${b.set ?? []}`;
+
+function describeMerge({ taken, dropped }: MergedText): string {
+  return [
+    ...(taken.length > 0 ? [`The text now has the controls’ changes of ${joinList(taken)}.`] : []),
+    ...(dropped.length > 0 ? [`You also typed ${joinList(dropped)}, so the text replaces the controls there.`] : []),
+  ].join(" ");
 }
 
 const STYLE = `

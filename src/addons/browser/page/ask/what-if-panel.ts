@@ -30,6 +30,8 @@ const DEBOUNCE_MS = 250;
 /** Handle of a mounted panel. Calling it unmounts the panel. */
 export interface WhatIfPanel {
   (): void;
+  /** The scenario with the controls as they are now, which the listener receives only after a pause. */
+  readonly currentSpec: () => RunSpec;
   /** Simulates with new node positions, in node order, and any added gateways. */
   readonly setPositions: (nodes: readonly NodePosition[]) => void;
   /**
@@ -89,6 +91,7 @@ export function mountWhatIfPanel(
     else panel.change(update);
   };
   return Object.assign(end, {
+    currentSpec: () => panel?.currentSpec() ?? initialSpec,
     setPositions: (nodes: readonly NodePosition[]) => change((state) => withPositions(state, nodes)),
     setFaults: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) =>
       change((state) => withFaults(state, faults, before)),
@@ -145,6 +148,7 @@ function startPanel(
   show();
   return {
     show,
+    currentSpec: () => toRunSpec(state),
     end: () => {
       clearTimeout(debounce);
       stopAnchoring();

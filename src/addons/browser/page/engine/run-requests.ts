@@ -10,6 +10,7 @@ import { withComparison } from "../../../../study/versus/versus.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { EngineRequest, EngineResponse, TraceChunk, UploadRequest, WithoutId } from "../messages.ts";
 import { listAdjustableSettings } from "./adjustable-settings.ts";
+import { mergeControls } from "./merge-controls.ts";
 import {
   createFileReader,
   openToSimulate,
@@ -53,6 +54,10 @@ function* dispatch(task: SimulationRequest, onProgress: OnProgress): Generator<R
   }
   if (task.kind === "text") {
     yield { kind: "text", scenario: textWithOverrides(task.asked) };
+    return;
+  }
+  if (task.kind === "merge") {
+    yield { kind: "merged", ...mergeControls(task.text, task.base, task.asked) };
     return;
   }
   const spec = openToSimulate(task.asked);

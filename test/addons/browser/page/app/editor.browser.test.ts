@@ -125,6 +125,50 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
     await expectText(page, expect.stringContaining("compare:"));
   });
 
+  it("discards only what was typed since the last simulation, also after a reload, and undoes that", async () => {
+    const { page, editor } = await open();
+    await press(page, "Write a scenario");
+    await expectText(page, expect.stringContaining("title"));
+    const starter = await editor.inputValue();
+    await editor.fill(SITE);
+    await press(page, "Simulate this text");
+    await page.getByRole("slider", { name: "number of sensors" }).press("End");
+    await expectText(page, expect.not.stringContaining("count: 2,"));
+    const simulated = await editor.inputValue();
+    for (const undo of [() => press(page, "Restore the edits"), () => page.keyboard.press("Control+z")]) {
+      await editor.fill(`${simulated}xy`);
+      await press(page, "Discard the edits");
+      await expectText(page, simulated);
+      await undo();
+      await expectText(page, `${simulated}xy`);
+      await press(page, "Discard the edits");
+      await page.reload();
+      await expectText(page, simulated);
+    }
+    await press(page, "Show the original text");
+    await expectText(page, starter);
+    await press(page, "Discard the edits");
+    await expectText(page, simulated);
+  });
+
+  it("joins typed text with a control's change, and names a change that the text replaces", async () => {
+    const { page, editor } = await open();
+    await page.setInputFiles("#log-file", write("moved.yaml", SITE));
+    await press(page, "Edit the scenario");
+    await expectText(page, SITE);
+    const simulateWith = async (typed: string, key: string) => {
+      await editor.fill(typed);
+      await page.getByRole("slider", { name: "number of sensors" }).press(key);
+      await press(page, "Simulate this text");
+      await page.locator(".edit-merged", { hasText: "nodes.count" }).waitFor();
+      await page.getByRole("button", { name: "Discard the edits" }).waitFor({ state: "hidden" });
+      return parse(await editor.inputValue());
+    };
+    const joined = await simulateWith(SITE.replace("10 min", "11 min"), "ArrowRight");
+    expect([joined.duration, joined.nodes.count > 2]).toEqual(["11 min", true]);
+    expect((await simulateWith(SITE.replace("count: 2", "count: 7"), "Home")).nodes.count).toBe(7);
+  });
+
   it("keeps typed text on a report through closing, a missed alarm, a control, its own simulation and a reload", async () => {
     expect(await called("run", write("site.yaml", SITE), "--out", join(folder, "run"))).toMatchObject({ code: 0 });
     const { page, editor } = await open("run/report.html");

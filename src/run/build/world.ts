@@ -15,7 +15,7 @@ import type { AlarmLimits, ProtocolContext } from "../../../sim/protocol/framewo
 import { createMedium, findRadio, type MediumSpec } from "../../../sim/radio/medium-factory.ts";
 import type { RadioProtocolHints } from "../../../sim/radio/radio-model.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
-import { testAlarmsOf } from "../../scenario/defaults/test-alarms.ts";
+import { testAlarmsOf } from "../../scenario/alarms.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { valueAt } from "../../scenario/shape.ts";

@@ -9,7 +9,7 @@ import type {
 } from "../../../sim/protocol/framework/protocol-profile.ts";
 import { inactivePhaseSettings } from "../../../sim/protocol/resonance/phase-locking/settings.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import { namesAlarm } from "../../scenario/defaults/test-alarms.ts";
+import { namesAlarm } from "../../scenario/alarms.ts";
 import { surveySources } from "../../scenario/describe-traffic.ts";
 import { sharesEncoder } from "../../scenario/own-dimensions.ts";
 import { describeRouteSite, findProtocol, profileOf, setsFilter } from "../../scenario/protocol-profile.ts";

@@ -3,7 +3,7 @@
 import { NO_PARENT } from "../../../sim/net/etx-tree.ts";
 import type { EquippedProtocol } from "../../../sim/protocol-world-spec.ts";
 import { World } from "../../../sim/world.ts";
-import { testAlarmsOf } from "../../scenario/defaults/test-alarms.ts";
+import { testAlarmsOf } from "../../scenario/alarms.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { BuiltWorld } from "./built-world.ts";
 

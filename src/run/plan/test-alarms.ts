@@ -9,7 +9,7 @@ import { faultsOfKind } from "../../../sim/faults/fault.ts";
 import { faultKindName } from "../../../sim/faults/fault-events.ts";
 import { NO_PARENT } from "../../../sim/net/etx-tree.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
-import type { TestAlarmSettings } from "../../scenario/defaults/test-alarms.ts";
+import type { TestAlarmSettings } from "../../scenario/alarms.ts";
 import type { Disturbance } from "../site/faults.ts";
 import { alarmBounds } from "../truth/alarm-intervals.ts";
 import { type EvaluationRules, rulesFor } from "../truth/evaluation-rules.ts";

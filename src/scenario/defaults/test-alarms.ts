@@ -1,13 +1,12 @@
 /** Derives the test alarms of a scenario. They are a setting, so that a stored run repeats them. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
+import { namesAlarm } from "../alarms.ts";
 import type { FreeSettings } from "../description.ts";
 import { parseQuantity, printQuantity } from "../quantity.ts";
-import type { AudienceSettings, Settings } from "../resolved.ts";
+import type { Settings } from "../resolved.ts";
 import { sectionOf, valueAt } from "../shape.ts";
 import type { Site } from "./site.ts";
-
-export type TestAlarmSettings = Exclude<AudienceSettings["testAlarms"], "off" | undefined>;
 
 /** Every name of the alarm delay and of the largest detection delay, in lower case and without punctuation, before an upper limit. */
 const LIMITED_DELAY = /(alarm(delay|latency)s?|maxdetectiondelay|detectiondelays?max)[<≤]/u;
@@ -19,16 +18,6 @@ const SHORT_SHARE = 0.1;
 const TEST_AFTER_US = 10 * 60 * US_PER_S;
 
 const PATH = ["audience", "testAlarms"];
-
-/** The settings of the test alarms; `undefined` if there are none. */
-export function testAlarmsOf({ testAlarms }: AudienceSettings): TestAlarmSettings | undefined {
-  return testAlarms === "off" ? undefined : testAlarms;
-}
-
-/** Whether an audience, written out or decoded, names an alarm. */
-export function namesAlarm(audience: FreeSettings): boolean {
-  return [audience, audience.perNode].flat().some((rules) => sectionOf(rules).alarm !== undefined);
-}
 
 export function limitsAlarmDelay({ verdict, expect = [] }: Pick<Settings, "verdict" | "expect">): boolean {
   const texts = [...(verdict?.require ?? []), ...expect];

@@ -2,11 +2,11 @@
 
 import type { VariantCatalogue } from "../../models/base/parameters.ts";
 import { defaultRoute } from "../../sim/protocol/gossip/settings.ts";
-import { neededQueueFrames } from "./defaults/transmit-queue.ts";
 import { type FreeSettings, scenarioDescription } from "./description.ts";
 import { describeRouteSite } from "./protocol-profile.ts";
 import type { Settings } from "./resolved.ts";
 import { isSettings } from "./shape.ts";
+import { neededQueueFrames } from "./transmit-queue.ts";
 
 /** By the key of a setting, the sets of protocols that share a value. A protocol to which it does not apply is in none. */
 export type UnequalSettings = { readonly [key: string]: readonly (readonly string[])[] };

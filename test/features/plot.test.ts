@@ -5,7 +5,7 @@ import { renderSpec } from "../../reports/render/svg.ts";
 import { chooseLayout, PlotError, resolveMetric } from "../../src/features/plot/layout.ts";
 import { metricsCsv } from "../../src/features/plot/metrics-csv.ts";
 import { buildPlot, plotFigure } from "../../src/features/plot/plot.ts";
-import { numericSteps } from "../../src/scenario/sweep/numeric-steps.ts";
+import { numericSteps } from "../../src/loader/sweep/numeric-steps.ts";
 import type { Measures, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
 import { studyOf } from "../study/conclusion/made-study.ts";
 

@@ -1,9 +1,9 @@
 // The paper's settings obey the rule of `tune`: a receiver wakes at least once within the latency limit.
 import { expect, it } from "vitest";
 import "../../src/platform/node/load-scenario.ts";
+import { sampleCells } from "../../src/loader/sweep/cells.ts";
+import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
 import { splitByNetwork } from "../../src/scenario/network-overrides.ts";
-import { sampleCells } from "../../src/scenario/sweep/cells.ts";
-import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { ASSUMPTION_STUDIES } from "../../src/tools/findings/definitions/assumptions.ts";
 import { USUAL_LIMIT_S } from "../../src/tools/findings/latency-curve.ts";
 import { projectFiles, read } from "../../src/tools/project.ts";

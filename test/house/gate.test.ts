@@ -166,7 +166,7 @@ describe("the suites of the gate", () => {
         "test/cli/json-failures.test.ts",
         "test/cli/usage.test.ts",
         "test/run/metrics/registry.test.ts",
-        "test/scenario/load.test.ts",
+        "test/loader/load.test.ts",
         "test/scenario/json-schema.test.ts",
         "test/scenario/scenario-object.test.ts",
       ],

@@ -39,7 +39,8 @@ const SHARED_PARTS = ["sim/protocol/semantic-filter/", "sim/protocol/gossip/", .
 /** The list of add-ons with models and file readers, and what it assembles. */
 const LIST = ["src/addons/addon.ts", "src/addons/assembled.ts", "src/addons/list.ts"];
 const BELOW_RUN = ["src/scenario/", "src/input/", ...LIST, ...ENGINE];
-const STUDY = ["src/study/", "src/run/", ...BELOW_RUN];
+const LOADER = ["src/loader/", "src/run/", ...BELOW_RUN];
+const STUDY = ["src/study/", ...LOADER];
 const PLATFORM = ["src/platform/node/", "src/bundle/", "reports/", ...STUDY];
 const FEATURES = [
   "src/features/",
@@ -118,6 +119,7 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/input/": ["src/input/", "models/data/", "models/base/"],
   "src/scenario/": ["src/scenario/", ...LIST, ...ENGINE],
   ...Object.fromEntries(RUN_ORDER.map((part, at) => [part, [...RUN_ORDER.slice(0, at + 1), ...BELOW_RUN]])),
+  "src/loader/": LOADER,
   "src/study/": STUDY,
   "src/views/": ["src/views/", "models/base/diagnostics/", "src/study/", "src/run/", "reports/", ...FORMATS],
   "src/platform/node/": PLATFORM,

@@ -16,7 +16,7 @@ const NAME_TAKERS = ["make", "shellCommand", "complaintOfOldNode", "streamKey"];
 
 /** These files may list kinds or key a table by them, but not compare a kind with a name. */
 const LISTS: { readonly [prefix: string]: string } = {
-  "src/scenario/compare.ts": "the rows of compare",
+  "src/loader/compare.ts": "the rows of compare",
   "src/scenario/describe-compare.ts": "the rows of compare",
   "src/scenario/json-schema.ts": "the rows of compare",
   "src/scenario/spelling.ts": "the display names, which the loader cannot import",
@@ -113,6 +113,6 @@ it.each([
 
 it("code may write a scenario, and a file that lists rows may still not compare a kind", () => {
   expect(branches("src/features/calibrate/link-test.ts", `open({ protocols: { p: { kind: "mqtt" } } });`)).toEqual([]);
-  expect(branches("src/scenario/compare.ts", `const ROWS = ["mqtt", "resonance"];`)).toEqual([]);
-  expect(branches("src/scenario/compare.ts", `if (kind === "resonance") fit();`)).toHaveLength(1);
+  expect(branches("src/loader/compare.ts", `const ROWS = ["mqtt", "resonance"];`)).toEqual([]);
+  expect(branches("src/loader/compare.ts", `if (kind === "resonance") fit();`)).toHaveLength(1);
 });

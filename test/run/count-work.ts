@@ -29,7 +29,7 @@ const session = new Session();
 session.connect();
 await session.post("Profiler.enable");
 await session.post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
-const { builtInScenario } = await import("../../src/scenario/load.ts");
+const { builtInScenario } = await import("../../src/loader/load.ts");
 const { build } = await import("../../src/run/build/build.ts");
 const { runBuilt } = await import("../../src/run/run.ts");
 const { createScanningObserver } = await import("./scanning-observer.ts");

@@ -3,13 +3,13 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
+import { parseScenario } from "../../src/loader/load.ts";
+import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
 import { build } from "../../src/run/build/build.ts";
 import { findUnusedSettings } from "../../src/run/checks/unused-settings.ts";
 import { run } from "../../src/run/run.ts";
 import { registerCustomKind } from "../../src/scenario/custom-kinds.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
 import { scenarioOfProtocols } from "../../src/scenario/network-overrides.ts";
-import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { computeCacheKeys } from "../../src/study/store/cache-keys.ts";
 import { problemAt, problemsIn } from "../scenario/support.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
+import { parseScenario } from "../../src/loader/load.ts";
 import { upgradeScenario } from "../../src/run/store/upgrade-run.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
 import { codesOf } from "../support/diagnostics.ts";
 import { runDerived } from "../support/scenarios.ts";
 

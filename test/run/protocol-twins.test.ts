@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { resultDocument } from "../../src/features/answer/index.ts";
+import { parseScenario } from "../../src/loader/load.ts";
 import { run } from "../../src/run/run.ts";
 import { builtInCatalogues, protocolFamilies } from "../../src/scenario/built-in-catalogues.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
 import { isResonance } from "../../src/scenario/protocol-profile.ts";
 import { root } from "../../src/tools/project.ts";
 import { hasKind } from "../support/kinds.ts";

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { siteFacts } from "../../src/features/answer/study-text.ts";
+import { ScenarioLoader } from "../../src/loader/load.ts";
 import { findSharedSettings } from "../../src/run/result/stated-settings.ts";
-import { ScenarioLoader } from "../../src/scenario/load.ts";
 import { read, root } from "../../src/tools/project.ts";
 import { axisOf, madeStudy } from "../support/studies.ts";
 

@@ -7,9 +7,9 @@ import { describe, expect, it } from "vitest";
 import { streamKey } from "../../models/base/random.ts";
 import { TrainedSpaces } from "../../sim/protocol/resonance/alignment/trained-spaces.ts";
 import { World } from "../../sim/world.ts";
+import { parseScenario } from "../../src/loader/load.ts";
 import { build } from "../../src/run/build/build.ts";
 import { run } from "../../src/run/run.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
 import { fileOfShipped, scenarioOf } from "../support/scenarios.ts";
 
 const file = fileOfShipped("no-server");

@@ -5,9 +5,9 @@ import { answerHtml } from "../../reports/answer/html.ts";
 import { answerLatex } from "../../reports/answer/latex.ts";
 import { renderTable, resultMarkdown, resultText, runAnswer } from "../../src/features/answer/index.ts";
 import { planStudyFromText } from "../../src/features/sweep/study-plan.ts";
+import { builtInScenario } from "../../src/loader/load.ts";
 import { MEASURED_ERRORS } from "../../src/run/validation/measured-errors.ts";
 import { validationOf } from "../../src/run/validation/statement.ts";
-import { builtInScenario } from "../../src/scenario/load.ts";
 import { runText } from "../support/scenarios.ts";
 
 const lifetime = (fields) => ({ quantity: "lifetime", radio: "radioR", count: 2, ...fields });

@@ -4,10 +4,10 @@ import { describe, expect, it } from "vitest";
 import { importers } from "../../src/addons/assembled.ts";
 import { SearchSpace, type Trial } from "../../src/features/hunt/search-space.ts";
 import { shrinkTrial } from "../../src/features/hunt/shrink.ts";
+import { parseScenario } from "../../src/loader/load.ts";
+import { parametersAt } from "../../src/loader/sweep/cells.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { build } from "../../src/run/build/build.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
-import { parametersAt } from "../../src/scenario/sweep/cells.ts";
 import { projects } from "../platform/node/user-modules/project.ts";
 
 const moduleWith = (body: string) => `import { defineMobility } from "resonance-sim/models";

@@ -3,8 +3,8 @@
 
 import { resolve } from "node:path";
 import { describe, expect, it } from "vitest";
+import { parseScenario } from "../../src/loader/load.ts";
 import { collectFiles } from "../../src/scenario/file-references.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
 import { readOverrides, staleKindHint } from "../../src/scenario/overrides.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { hasKind } from "../support/kinds.ts";

@@ -1,11 +1,11 @@
 // Limits on values that multiply.
 
 import { expect, it } from "vitest";
+import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { checkScenario } from "../../src/platform/node/scenario-file.ts";
 import { build } from "../../src/run/build/build.ts";
 import { estimateMemory, memoryWarnings } from "../../src/run/build/memory.ts";
-import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 
 const SITE = {
   duration: "1 h",

@@ -1,9 +1,9 @@
 // Each case is refused. The lines that its error shows then replace the refused ones, and must deliver messages.
 import { expect, it } from "vitest";
 import { parse, stringify } from "yaml";
+import { parseScenario } from "../../src/loader/load.ts";
+import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
 import { run } from "../../src/run/run.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
-import { loadSweep } from "../../src/scenario/sweep/load-sweep.ts";
 import { runText } from "../support/scenarios.ts";
 import { withAnswers } from "./support.ts";
 

@@ -1,7 +1,7 @@
 /** Matchers for the problems that loading a scenario reports, and the answers to its questions. */
 import { expect } from "vitest";
 import { parse } from "yaml";
-import { parseScenario } from "../../src/scenario/load.ts";
+import { parseScenario } from "../../src/loader/load.ts";
 
 /** The problems of a load result; none if it succeeded. */
 export const problemsIn = (result) => (result.ok ? [] : result.problems);

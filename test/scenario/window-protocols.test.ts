@@ -2,7 +2,7 @@
 // `of: label` makes a protocol send a window's class label.
 
 import { describe, expect, it } from "vitest";
-import { parseScenario } from "../../src/scenario/load.ts";
+import { parseScenario } from "../../src/loader/load.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 const textOf = (sensor, protocols) =>

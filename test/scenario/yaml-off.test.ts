@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseScenario } from "../../src/scenario/load.ts";
+import { parseScenario } from "../../src/loader/load.ts";
 
 function settingsWith(word: string) {
   const text = `title: Off

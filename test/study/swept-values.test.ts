@@ -2,8 +2,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { metricsCsv } from "../../src/features/plot/metrics-csv.ts";
+import { numericSteps } from "../../src/loader/sweep/numeric-steps.ts";
 import { toSweptValue } from "../../src/scenario/sweep/format-value.ts";
-import { numericSteps } from "../../src/scenario/sweep/numeric-steps.ts";
 import { concludeStudy } from "../../src/study/conclusion/conclusion.ts";
 import { numberColumns, parseSweptValue, sweptCell, variesNodeCount } from "../../src/study/swept-values.ts";
 import { buildStudyView } from "../../src/views/study/view.ts";

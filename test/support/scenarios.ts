@@ -1,10 +1,10 @@
 /** Loads and runs scenarios for tests: from text, or those that ship with the project. */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { parseScenario } from "../../src/loader/load.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import type { RunResult } from "../../src/run/result/result.ts";
 import { type RunOptions, type RunOutput, run } from "../../src/run/run.ts";
-import { parseScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import type { Scenario } from "../../src/scenario/resolved.ts";
 import { fileOfShipped, SHIPPED } from "../../src/tools/scenarios.ts";

@@ -3,8 +3,8 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
-import { cellOverrides } from "../../scenario/sweep/cells.ts";
-import { describeTunedSetting } from "../../scenario/sweep/classify-axis.ts";
+import { cellOverrides } from "../../loader/sweep/cells.ts";
+import { describeTunedSetting } from "../../loader/sweep/classify-axis.ts";
 import {
   chosenSettings,
   type Decision,

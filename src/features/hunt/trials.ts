@@ -1,8 +1,8 @@
 /** Draws the trials of a hunt: a seed, a small network, settings from the scenario's `sweep`, and faults. */
 import * as fc from "fast-check";
 import { bits32, streamKey } from "../../../models/base/random.ts";
-import { parametersAt } from "../../scenario/sweep/cells.ts";
-import { compileExclusions } from "../../scenario/sweep/exclusion.ts";
+import { parametersAt } from "../../loader/sweep/cells.ts";
+import { compileExclusions } from "../../loader/sweep/exclusion.ts";
 import { createDice, drawFaults } from "./fault-schedule.ts";
 import { MAX_NODES, type SearchSpace, type Setup, type Trial } from "./search-space.ts";
 

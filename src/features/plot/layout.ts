@@ -1,6 +1,7 @@
 /** Assigns swept parameters to the x axis, panels and lines of a plot. */
 
 import { shellCommand } from "../../../models/base/shell-command.ts";
+import { numericSteps } from "../../loader/sweep/numeric-steps.ts";
 import { readMetricValue } from "../../run/expect/parse-amount.ts";
 import { operandsOf } from "../../run/metrics/metric-columns.ts";
 import {
@@ -11,7 +12,6 @@ import {
   metricParts,
   suggestMetric,
 } from "../../run/metrics/registry.ts";
-import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import type { MatchTarget } from "../../study/conclusion/index.ts";
 import type { Study, SweptAxis } from "../../study/study.ts";

@@ -6,7 +6,7 @@ import { significant } from "../../../reports/answer/cell-text.ts";
 import { chooseTimeUnit } from "../../../reports/charts/chart-values.ts";
 import type { CsvTable } from "../../../reports/csv.ts";
 import { type SurvivalFigure, survivalSpec } from "../../../reports/figure/survival-spec.ts";
-import { toCommonUnit } from "../../scenario/sweep/numeric-steps.ts";
+import { toCommonUnit } from "../../loader/sweep/numeric-steps.ts";
 import { type Decision, hasChoice, isEligible } from "../../study/conclusion/index.ts";
 import { statisticOf } from "../../study/estimate.ts";
 import { type Arm, completedRuns, type Measures, omitPaths, type Parameters } from "../../study/study.ts";

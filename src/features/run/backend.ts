@@ -1,14 +1,14 @@
 /** `--backend`: selects the back end of every neural encoder in a scenario, as `--set` does for one. */
 import type { Backend } from "../../../models/encoder/text-encoder.ts";
+import { type LoadResult, parseScenario } from "../../loader/load.ts";
+import { sampleCells } from "../../loader/sweep/cells.ts";
+import { loadSweep } from "../../loader/sweep/load-sweep.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { readScenario } from "../../platform/node/scenario-file.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { noNeuralEncoderError } from "../../run/input-error.ts";
-import { type LoadResult, parseScenario } from "../../scenario/load.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { sampleCells } from "../../scenario/sweep/cells.ts";
-import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { neuralEncoders } from "../../scenario/trained-encoders.ts";
 import { openRun } from "../simulation/index.ts";
 

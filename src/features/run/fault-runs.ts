@@ -1,8 +1,8 @@
 /** Repeats a run under common faults and measures their effect on each protocol. */
 
+import { cellOverrides } from "../../loader/sweep/cells.ts";
 import type { FaultImpactReport } from "../../run/result/fault-impact.ts";
 import type { RunResult } from "../../run/result/result.ts";
-import { cellOverrides } from "../../scenario/sweep/cells.ts";
 import { runAsStudy } from "../../study/single-run-study.ts";
 import type { Parameters, Study } from "../../study/study.ts";
 import { protocolsOf } from "../../views/protocols/arm-names.ts";

@@ -1,7 +1,8 @@
 /** `run --only`: restricts a request to some of its scenario's protocols. */
+
+import { parseScenario } from "../../loader/load.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { openLoaded, readScenario } from "../../platform/node/scenario-file.ts";
-import { parseScenario } from "../../scenario/load.ts";
 import { selectionOverrides, selectProtocols } from "../../study/protocol-selection.ts";
 
 /**

@@ -2,13 +2,13 @@
 
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { type LoadResult, parseScenario } from "../../loader/load.ts";
+import { sampleCells } from "../../loader/sweep/cells.ts";
+import { loadSweep } from "../../loader/sweep/load-sweep.ts";
 import { formatCommand, type Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
 import { readScenario } from "../../platform/node/scenario-file.ts";
 import { InputError } from "../../run/input-error.ts";
-import { type LoadResult, parseScenario } from "../../scenario/load.ts";
-import { sampleCells } from "../../scenario/sweep/cells.ts";
-import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { distilledEncoders, trainedEncoders } from "../../scenario/trained-encoders.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
 import type { OnStage } from "../command-result.ts";

@@ -14,6 +14,7 @@ import { windowStarts } from "../../../models/encoder/table/window-vectors.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { createAnswer } from "../../../reports/answer/answer.ts";
 import { FORMULA, quoteCsvCell } from "../../../reports/csv.ts";
+import { parseScenario } from "../../loader/load.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { checkFile, writeFile } from "../../platform/node/output/single-file.ts";
@@ -21,7 +22,6 @@ import { openLoaded, type ReadFile, readInputFile, readScenario } from "../../pl
 import { InputError } from "../../run/input-error.ts";
 import { buildSensor } from "../../run/site/sensor.ts";
 import { collectFiles } from "../../scenario/file-references.ts";
-import { parseScenario } from "../../scenario/load.ts";
 import type { CommandResult } from "../command-result.ts";
 
 const INPUTS = { writer: "train --inputs" };

@@ -20,6 +20,10 @@ import {
 } from "../../../models/encoder/trained/settings.ts";
 import { noWindowsError } from "../../../models/encoder/trained/trained.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
+import type { LoadResult } from "../../loader/load.ts";
+import { sampleCells } from "../../loader/sweep/cells.ts";
+import { loadSweep } from "../../loader/sweep/load-sweep.ts";
+import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
@@ -32,11 +36,7 @@ import {
 } from "../../platform/node/scenario-file.ts";
 import { withSetupErrors as atSetting } from "../../run/base/setup-error.ts";
 import { buildSensor } from "../../run/site/sensor.ts";
-import type { LoadResult } from "../../scenario/load.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { sampleCells } from "../../scenario/sweep/cells.ts";
-import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
-import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { trainedEncoders } from "../../scenario/trained-encoders.ts";
 import { checkModelPath } from "./model-files.ts";
 

@@ -1,14 +1,14 @@
 /** Finds the invalid cells of a sweep without simulating: loads each, and sets up its network and protocols. */
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
+import { type Cell, countCells, firstCell, firstCells, sampleCells, withChanges } from "../../loader/sweep/cells.ts";
+import { toChanges, writtenConditions } from "../../loader/sweep/check-conditions.ts";
+import { type LoadedSweep, type LoadSweepOptions, loadSweep } from "../../loader/sweep/load-sweep.ts";
+import { assignAxes, axesOf, axisGroups, restrictToAxes } from "../../loader/sweep/protocol-axes.ts";
+import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { build } from "../../run/build/build.ts";
 import { checkMemory, estimateMemory, type MemoryNeed } from "../../run/build/memory.ts";
 import { formatProblem, inCell, type ScenarioProblem } from "../../scenario/problem.ts";
-import { type Cell, countCells, firstCell, firstCells, sampleCells, withChanges } from "../../scenario/sweep/cells.ts";
-import { toChanges, writtenConditions } from "../../scenario/sweep/check-conditions.ts";
-import { type LoadedSweep, type LoadSweepOptions, loadSweep } from "../../scenario/sweep/load-sweep.ts";
-import { assignAxes, axesOf, axisGroups, restrictToAxes } from "../../scenario/sweep/protocol-axes.ts";
-import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { Count } from "../../study/progress.ts";
 import { selectInSweep, selectProtocols } from "../../study/protocol-selection.ts";
 import type { Request } from "./command.ts";

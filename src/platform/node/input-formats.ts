@@ -2,7 +2,7 @@
 import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import { importers } from "../../addons/assembled.ts";
 import { packedKind } from "../../input/packed-signatures.ts";
-import type { Question } from "../../scenario/defaults/questions.ts";
+import type { Question } from "../../loader/rules/questions.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
 import { deepFreeze, type Scenario, type Settings } from "../../scenario/resolved.ts";
 import { sectionOf, valueAt } from "../../scenario/shape.ts";

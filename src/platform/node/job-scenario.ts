@@ -3,9 +3,9 @@
 import { join, sep } from "node:path";
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { problemText } from "../../../models/base/setting-error.ts";
+import { ScenarioLoader } from "../../loader/load.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { type CustomKindUse, findCustomKindUses } from "../../scenario/custom-modules.ts";
-import { ScenarioLoader } from "../../scenario/load.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import type { InputHashes, JobArm, JobBase } from "../../study/job.ts";
 import { contentKey } from "../../study/store/cache-keys.ts";

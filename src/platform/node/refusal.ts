@@ -2,13 +2,13 @@
 
 import { readFileSync } from "node:fs";
 import { networkRunner } from "../../addons/assembled.ts";
+import { parseScenario } from "../../loader/load.ts";
+import { type CheckText, findWholeRefusal, type Refusal } from "../../loader/refusal/whole-refusal.ts";
+import { firstCell } from "../../loader/sweep/cells.ts";
+import { loadSweep } from "../../loader/sweep/load-sweep.ts";
+import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
 import { build } from "../../run/build/build.ts";
-import { parseScenario } from "../../scenario/load.ts";
 import type { ScenarioProblem } from "../../scenario/problem.ts";
-import { type CheckText, findWholeRefusal, type Refusal } from "../../scenario/refusal/whole-refusal.ts";
-import { firstCell } from "../../scenario/sweep/cells.ts";
-import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
-import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import type { Request } from "./command.ts";
 import { type OpenResult, openLoaded, type ReadFile, setupProblem, withFragment } from "./scenario-file.ts";
 import { tryRead } from "./try-read.ts";

@@ -2,6 +2,7 @@
 
 import { shellCommand } from "../../../models/base/shell-command.ts";
 import { parseZoneOffsets } from "../../../models/data/table/timestamp.ts";
+import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
 import { showField } from "../../run/expect/parse-expectation.ts";
 import { verdictField } from "../../run/expect/parse-verdict.ts";
 import { referenceCurves, referenceValues } from "../../run/result/reference-values.ts";
@@ -12,7 +13,6 @@ import { profileOf } from "../../scenario/protocol-profile.ts";
 import { titlesField } from "../../scenario/protocol-titles.ts";
 import type { DerivedSetting } from "../../scenario/resolved.ts";
 import { derivedOverrides } from "../../scenario/sweep/format-value.ts";
-import { singleValueOverrides } from "../../scenario/sweep/set-options.ts";
 import { unequalSettingsField } from "../../scenario/unequal-settings.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
 import type { RunMetadata } from "../../study/job.ts";

@@ -1,6 +1,6 @@
 /** A decision along one swept setting: at which of its values each protocol meets the limits, and which protocols lead. */
 
-import { numericSteps } from "../../scenario/sweep/numeric-steps.ts";
+import { numericSteps } from "../../loader/sweep/numeric-steps.ts";
 import {
   hasFind,
   omitPaths,

@@ -1,5 +1,5 @@
 /** A stored conclusion as a table of the data page. */
-import { cellOverrides } from "../../scenario/sweep/cells.ts";
+import { cellOverrides } from "../../loader/sweep/cells.ts";
 import type { EntrySummary, GroupSummary } from "./conclusion-summary.ts";
 import { code, limitName, limitValue, listAll, ratio, table, whole, wholeWithInterval } from "./format.ts";
 import { MEDIAN_LIFE } from "./site-summary.ts";

@@ -1,8 +1,8 @@
 /** The parts of the models that a study uses. */
 import assert from "node:assert/strict";
+import { sampleCells } from "../../loader/sweep/cells.ts";
+import { loadSweep } from "../../loader/sweep/load-sweep.ts";
 import { partsUsedIn } from "../../run/result/affected-results.ts";
-import { sampleCells } from "../../scenario/sweep/cells.ts";
-import { loadSweep } from "../../scenario/sweep/load-sweep.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
 import { read } from "../project.ts";
 import type { StudyDefinition } from "./definition.ts";

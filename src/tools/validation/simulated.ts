@@ -4,10 +4,10 @@ import type { Host, Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { builtInScenario } from "../../loader/load.ts";
 import { build } from "../../run/build/build.ts";
 import type { RunResult } from "../../run/result/result.ts";
 import { run } from "../../run/run.ts";
-import { builtInScenario } from "../../scenario/load.ts";
 
 /**
  * Runs a scenario.

@@ -1,8 +1,8 @@
 /** Whole battery-powered nodes: their mean current, and the range of lifetimes that a result would print for them. */
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { builtInScenario } from "../../loader/load.ts";
 import { applyWorstCase, nodeLifetimeDays } from "../../run/energy/battery-lifetime.ts";
-import { builtInScenario } from "../../scenario/load.ts";
 import { type LifetimeRange, once, type PublishedRow, type Tags } from "./published.ts";
 import { nodesOf, simulated } from "./simulated.ts";
 

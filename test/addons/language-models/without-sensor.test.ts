@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { parseScenario } from "../../../src/scenario/load.ts";
+import { parseScenario } from "../../../src/loader/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import type { Scenario } from "../../../src/scenario/resolved.ts";
 import { problemAt, problemsIn } from "../../scenario/support.ts";

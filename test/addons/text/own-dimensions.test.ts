@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { loadSweep } from "../../../src/scenario/sweep/load-sweep.ts";
+import { loadSweep } from "../../../src/loader/sweep/load-sweep.ts";
 
 const SITE = `title: Hall
 duration: 10 min

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { parseScenario } from "../../../src/loader/load.ts";
 import { openScenario } from "../../../src/platform/node/scenario-file.ts";
 import { findUnusedSettings } from "../../../src/run/checks/unused-settings.ts";
-import { parseScenario } from "../../../src/scenario/load.ts";
 import { selectionOverrides } from "../../../src/study/protocol-selection.ts";
 import { read, root } from "../../../src/tools/project.ts";
 

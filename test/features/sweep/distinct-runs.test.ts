@@ -10,9 +10,9 @@ import { openResults, readStoredCell } from "../../../src/features/stored-sweep/
 import { mergeShards } from "../../../src/features/sweep/merge-shards.ts";
 import { sweep } from "../../../src/features/sweep/run-sweep.ts";
 import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
+import { cellOverrides, firstCells } from "../../../src/loader/sweep/cells.ts";
 import { checkCells } from "../../../src/platform/node/check-cells.ts";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
-import { cellOverrides, firstCells } from "../../../src/scenario/sweep/cells.ts";
 import { buildSeries } from "../../../src/study/series.ts";
 import { computeCacheKeys } from "../../../src/study/store/cache-keys.ts";
 import { listCells } from "../../../src/study/store/plan-cells.ts";

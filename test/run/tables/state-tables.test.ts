@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { stateValue } from "../../../models/base/signal-windows.ts";
 import { summariseSignalSensor } from "../../../src/features/log-summary/signal-summary.ts";
+import { builtInScenario } from "../../../src/loader/load.ts";
 import { buildWorld } from "../../../src/run/build/world.ts";
 import { splicedSeries } from "../../../src/run/checkpoint/fork.ts";
 import { EstimateRecord } from "../../../src/run/recorders/estimate-record.ts";
 import { appendStateRows, buildSignalTable, selectExcerpt } from "../../../src/run/tables/state-tables.ts";
 import { TableBuilder } from "../../../src/run/tables/table-builder.ts";
-import { builtInScenario } from "../../../src/scenario/load.ts";
 import { noFiles } from "../../models/sensor/support.ts";
 
 const scenarioOf = (...set) =>

@@ -1,8 +1,8 @@
 // `audience.perNode` gives single nodes their own alarm limit and tolerance (the error up to which an estimate counts as correct).
 // The log has two nodes, freezer and boiler; a scenario with more nodes adds copies of them.
 import { describe, expect, it } from "vitest";
+import { parseScenario } from "../../../src/loader/load.ts";
 import { build } from "../../../src/run/build/build.ts";
-import { parseScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { evaluateScene, type Scene } from "../evaluation/scene.ts";

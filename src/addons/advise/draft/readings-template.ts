@@ -2,7 +2,7 @@
 
 import { duration } from "../../../../models/base/number-format.ts";
 import { coveringRange, type ReadingSummary } from "../../../../models/sensor/reading-summary.ts";
-import { leastEqualDeadband } from "../../../scenario/defaults/vectors.ts";
+import { leastEqualDeadband } from "../../../loader/rules/vectors.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { DetectedLog } from "../../importers/api.ts";
 import { deploymentLines, openingLines, SHARED_LOG_NODES, sensorLines } from "./scenario-template.ts";

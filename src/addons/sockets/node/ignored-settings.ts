@@ -1,6 +1,7 @@
 /** Finds the settings that a scenario writes and real sockets cannot apply. */
+
+import { ScenarioLoader } from "../../../loader/load.ts";
 import type { Request } from "../../../platform/node/command.ts";
-import { ScenarioLoader } from "../../../scenario/load.ts";
 import { overriddenPaths } from "../../../scenario/network-overrides.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import { isSettings } from "../../../scenario/shape.ts";

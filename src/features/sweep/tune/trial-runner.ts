@@ -3,11 +3,11 @@
  * the folder gets its plan at the end, so a trial costs the same however long the search is.
  */
 
+import { listAxes, withChanges } from "../../../loader/sweep/cells.ts";
 import { writeManaged } from "../../../platform/node/output/managed-files.ts";
 import { saveStudyHeader } from "../../../platform/node/study-header.ts";
 import { keepInputs } from "../../../platform/node/sweep-copies.ts";
 import { VERSION } from "../../../run/version.ts";
-import { listAxes, withChanges } from "../../../scenario/sweep/cells.ts";
 import type { AddedCell } from "../../../study/conclusion/index.ts";
 import { endedAfter, TOO_MANY_EVENTS, type TrialJob, type TrialResult } from "../../../study/job.ts";
 import type { Executor } from "../../../study/runner.ts";

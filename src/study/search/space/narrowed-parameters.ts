@@ -1,5 +1,6 @@
 /** Turns the values that the user lists under `tune` into parameters of the search. */
 
+import type { ProtocolSetting, ProtocolSettings } from "../../../loader/tune/protocol-settings.ts";
 import { SetupError } from "../../../run/base/setup-error.ts";
 import { SettingsDecoder } from "../../../scenario/decode.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
@@ -7,7 +8,6 @@ import { readOverrides } from "../../../scenario/overrides.ts";
 import { isSettings } from "../../../scenario/shape.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";
 import { formatAssignment } from "../../../scenario/sweep/format-value.ts";
-import type { ProtocolSetting, ProtocolSettings } from "../../../scenario/tune/protocol-settings.ts";
 import { findTuning, statedRole, toNumber } from "../../../scenario/tune/tuning.ts";
 import { type DraftParameter, declaredParameter, type Patch } from "./declared-parameters.ts";
 import { nearestIndex } from "./fit-ladder.ts";

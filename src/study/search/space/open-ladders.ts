@@ -1,13 +1,13 @@
 /** Finds what a scenario without `tune` leaves untried. It builds no network, so it omits ladders that depend on one. */
 
 import { findRadio } from "../../../../sim/radio/medium-factory.ts";
+import { holds, ladderConditions, protocolSettings } from "../../../loader/tune/protocol-settings.ts";
 import { findInactiveSettings } from "../../../run/checks/inactive-settings.ts";
 import { surveySources } from "../../../scenario/describe-traffic.ts";
 import { isWithin } from "../../../scenario/network-overrides.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import { hasWindows } from "../../../scenario/short-forms.ts";
 import { isFilterSetting } from "../../../scenario/sweep/axis.ts";
-import { holds, ladderConditions, protocolSettings } from "../../../scenario/tune/protocol-settings.ts";
 import { declaresFilter, mayTuneRange } from "../../../scenario/tune/tuning.ts";
 import { type LadderFacts, selectLadder } from "./select-ladder.ts";
 

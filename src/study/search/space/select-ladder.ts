@@ -7,7 +7,7 @@ import {
   ladderConditions,
   type ProtocolSetting,
   type ProtocolSettings,
-} from "../../../scenario/tune/protocol-settings.ts";
+} from "../../../loader/tune/protocol-settings.ts";
 
 /** The facts about a site that decide whether a ladder applies. */
 export interface LadderFacts {

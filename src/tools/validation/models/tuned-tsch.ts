@@ -1,8 +1,8 @@
 /** TSCH from its defaults to the settings that `tune` chooses, against Contiki-NG as firmware on the bare radio, and against TSCH-Sim. */
 
 import { medianOf } from "../../../../models/base/median.ts";
+import { builtInScenario } from "../../../loader/load.ts";
 import { run } from "../../../run/run.ts";
-import { builtInScenario } from "../../../scenario/load.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
 
 const SEEDS = ["s0", "s1", "s2"];

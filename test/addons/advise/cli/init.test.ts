@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { parseAlarm } from "../../../../src/addons/advise/draft/alarm-option.ts";
 import { type DraftOptions, draftScenario } from "../../../../src/addons/advise/draft/draft-scenario.ts";
-import { parseScenario } from "../../../../src/scenario/load.ts";
+import { parseScenario } from "../../../../src/loader/load.ts";
 import { called } from "../../../cli/call.ts";
 
 const DEFAULTS: DraftOptions = { unit: undefined, folder: "/logs" };

@@ -2,13 +2,13 @@
 
 import { afterAll, describe, expect, it } from "vitest";
 import type { Parameters as Descriptions } from "../../../../models/base/parameters.ts";
+import { checkKindDescription } from "../../../../src/loader/check-custom-kind.ts";
+import { ScenarioLoader } from "../../../../src/loader/load.ts";
 import { openLoaded } from "../../../../src/platform/node/scenario-file.ts";
 import { SetupError } from "../../../../src/run/base/setup-error.ts";
 import { build } from "../../../../src/run/build/build.ts";
 import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
-import { checkKindDescription } from "../../../../src/scenario/check-custom-kind.ts";
 import { scenarioDescription } from "../../../../src/scenario/description.ts";
-import { ScenarioLoader } from "../../../../src/scenario/load.ts";
 import { parseQuantity } from "../../../../src/scenario/quantity.ts";
 import type { Parameters } from "../../../../src/scenario/sweep/axis.ts";
 import { type SearchParameter, searchSpace } from "../../../../src/study/search/space/search-space.ts";

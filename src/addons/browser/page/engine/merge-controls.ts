@@ -1,7 +1,7 @@
 /** Joins a typed text with the changes that the page's controls have made since the typing began. */
-import { ScenarioLoader } from "../../../../scenario/load.ts";
-import { respellText } from "../../../../scenario/respell.ts";
-import { isEqual, rewriteYaml } from "../../../../scenario/rewrite-yaml.ts";
+import { ScenarioLoader } from "../../../../loader/load.ts";
+import { respellText } from "../../../../loader/respell.ts";
+import { isEqual, rewriteYaml } from "../../../../loader/rewrite-yaml.ts";
 import { isSettings } from "../../../../scenario/shape.ts";
 import { DEFAULT_SCENARIO_NAME, type MergedText, type RunSpec } from "../messages.ts";
 

@@ -1,6 +1,9 @@
 /** Validates a page's run spec with the command line's scenario reader. */
 
 import { resolve } from "node:path";
+import { parseScenario, ScenarioLoader } from "../../../../loader/load.ts";
+import { respellText } from "../../../../loader/respell.ts";
+import { rewriteYaml } from "../../../../loader/rewrite-yaml.ts";
 import type { Request as FileRequest } from "../../../../platform/node/command.ts";
 import { toFileContent } from "../../../../platform/node/file-text.ts";
 import { completedLines, completeRefusal } from "../../../../platform/node/refusal.ts";
@@ -13,10 +16,7 @@ import {
   setupProblem,
 } from "../../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../../run/base/setup-error.ts";
-import { parseScenario, ScenarioLoader } from "../../../../scenario/load.ts";
 import type { ScenarioProblem } from "../../../../scenario/problem.ts";
-import { respellText } from "../../../../scenario/respell.ts";
-import { rewriteYaml } from "../../../../scenario/rewrite-yaml.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
 

@@ -7,9 +7,9 @@ import { toLogText } from "../../../../../models/data/table/sample.ts";
 import { answerText } from "../../../../../reports/answer/terminal.ts";
 import { bestSettingOverrides } from "../../../../features/answer/best-settings.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
+import { respellText } from "../../../../loader/respell.ts";
+import { rewriteYaml } from "../../../../loader/rewrite-yaml.ts";
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
-import { respellText } from "../../../../scenario/respell.ts";
-import { rewriteYaml } from "../../../../scenario/rewrite-yaml.ts";
 import type { SweepProgress } from "../../../../study/progress.ts";
 import type { ResultCache } from "../../../../study/store/memory-store.ts";
 import {

@@ -8,8 +8,8 @@ import { applyAlignment, procrustes } from "../../../../../sim/protocol/resonanc
 import { randomRotation, rotateVector } from "../../../../../sim/protocol/resonance/alignment/rotation.ts";
 import { packings } from "../../../../../sim/protocol/resonance/vector/packings.ts";
 import { availableProcessors, decisionEnergyJ, miniLmWork } from "../../../../features/break-even/compute.ts";
+import { builtInScenario } from "../../../../loader/load.ts";
 import { buildBoard } from "../../../../run/site/board.ts";
-import { builtInScenario } from "../../../../scenario/load.ts";
 import type { Chapter, Claim } from "../claim.ts";
 import { arithmetic, simulation } from "../trials.ts";
 import { SOURCES } from "./published-sources.ts";

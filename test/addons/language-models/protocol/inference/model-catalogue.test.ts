@@ -6,7 +6,7 @@ import {
   outputCost,
 } from "../../../../../src/addons/language-models/protocol/inference/language-model.ts";
 import { languageModels } from "../../../../../src/addons/language-models/protocol/inference/model-catalogue.ts";
-import { parseScenario } from "../../../../../src/scenario/load.ts";
+import { parseScenario } from "../../../../../src/loader/load.ts";
 
 type Name = keyof typeof languageModels;
 

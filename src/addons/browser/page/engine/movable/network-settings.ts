@@ -4,10 +4,10 @@ import { US_PER_MS } from "../../../../../../models/base/units.ts";
 import type { batteryCatalogue } from "../../../../../../models/battery/catalogue.ts";
 import { cells } from "../../../../../../models/battery/cells.ts";
 import type { WorldSpec } from "../../../../../../sim/world-spec.ts";
+import { toComparisonKeys } from "../../../../../loader/sweep/comparison-keys.ts";
 import { isWithin, overriddenPaths, scenarioOfProtocols } from "../../../../../scenario/network-overrides.ts";
 import { parseQuantity, printQuantity } from "../../../../../scenario/quantity.ts";
 import type { Scenario } from "../../../../../scenario/resolved.ts";
-import { toComparisonKeys } from "../../../../../scenario/sweep/comparison-keys.ts";
 import type { AdjustableSetting } from "../../messages.ts";
 import {
   createOrderedSetting,

@@ -23,7 +23,7 @@ export const RUN_ORDER = [
   "checks/",
   "result/",
   "expect/",
-  "build/",
+  "setup/",
   "diagnoses/",
   "tables/",
   "phases/",

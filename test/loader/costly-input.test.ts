@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../src/loader/load.ts";
 import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { problemsIn } from "../scenario/support.ts";
 import { scenarioOf } from "../support/scenarios.ts";

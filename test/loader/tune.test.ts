@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../src/loader/load.ts";
 import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
 import { openScenario } from "../../src/platform/node/scenario-file.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { selectInSweep, selectionOverrides, selectProtocols } from "../../src/study/protocol-selection.ts";
 import { computeCacheKeys } from "../../src/study/store/cache-keys.ts";
 import { answersIn } from "../scenario/support.ts";

@@ -1,7 +1,7 @@
 // `nodes.clockDrift` applies to whatever generates a node's samples or messages, but not to recorded times.
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { GroundTruth } from "../../src/run/truth/ground-truth.ts";
 import { hasKind, ifKind } from "../support/kinds.ts";
 import { bearings, scenarioOf } from "../support/scenarios.ts";

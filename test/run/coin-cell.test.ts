@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { peakCurrents } from "../../sim/energy/peak-load.ts";
 import { World } from "../../sim/world.ts";
-import { build } from "../../src/run/build/build.ts";
 import { run } from "../../src/run/run.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 const TEXT = `title: A coin cell

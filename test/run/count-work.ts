@@ -30,7 +30,7 @@ session.connect();
 await session.post("Profiler.enable");
 await session.post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
 const { builtInScenario } = await import("../../src/loader/load.ts");
-const { build } = await import("../../src/run/build/build.ts");
+const { build } = await import("../../src/run/setup/build.ts");
 const { runBuilt } = await import("../../src/run/run.ts");
 const { createScanningObserver } = await import("./scanning-observer.ts");
 

@@ -7,7 +7,7 @@ import { World } from "../../sim/world.ts";
 import { explainRun } from "../../src/features/explain/explain-run.ts";
 import { loadScenario, run } from "../../src/index.ts";
 import { runToEnd } from "../../src/run/base/slices.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { findOpenLadders } from "../../src/study/search/space/open-ladders.ts";
 import { surveySite } from "../../src/study/search/space/site.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";

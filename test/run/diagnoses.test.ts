@@ -4,7 +4,7 @@
 import { describe, expect, it } from "vitest";
 import { isNodeDiagnostic, PREDICTED_CAUSES } from "../../src/run/base/diagnosis.ts";
 import { SetupError } from "../../src/run/base/setup-error.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { runAsStudy } from "../../src/study/single-run-study.ts";
 import { bearings, runText, scenarioOf } from "../support/scenarios.ts";

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { CODE_TABLES, diagnosticText } from "../../models/base/diagnostics/diagnostic.ts";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
 import { runAnswer } from "../../src/features/answer/index.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { upgradeRun } from "../../src/run/store/upgrade-run.ts";
 import { registerCustomKind } from "../../src/scenario/custom-kinds.ts";
 import { madeTables } from "../reports/charts/synthetic.ts";

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from "vitest";
 import type { LoraSpec } from "../../sim/radio/lora/spec.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { hasKind } from "../support/kinds.ts";
 import { runShipped, runText, scenarioOf } from "../support/scenarios.ts";
 import { setupErrorOf } from "./setup-errors.ts";

@@ -4,9 +4,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { peekStreamId, STREAM } from "../../sim/protocol/resonance/stream-ids.ts";
-import { build } from "../../src/run/build/build.ts";
 import { ONE_SPACE } from "../../src/run/invariants/one-space.ts";
 import { runProtocol } from "../../src/run/phases/protocol-run.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 const SCENARIO = `

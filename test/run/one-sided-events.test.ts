@@ -1,6 +1,6 @@
 /** A gas only rises: the direction of synthetic events, and what a run says of events that go both ways. */
 import { expect, it } from "vitest";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { withComparison } from "../../src/study/versus/versus.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 

@@ -4,11 +4,11 @@
  */
 
 import { describe, expect, it } from "vitest";
-import { build } from "../../src/run/build/build.ts";
 import { runProtocol } from "../../src/run/phases/protocol-run.ts";
 import type { BuiltProtocol } from "../../src/run/plan/built-protocol.ts";
 import type { BuiltWorld } from "../../src/run/plan/built-world.ts";
 import type { ProtocolResult } from "../../src/run/result/result.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { hasKind } from "../support/kinds.ts";
 import { RANDOM_WORLDS, type RandomWorld } from "../support/random-worlds.ts";
 import { scenarioOf } from "../support/scenarios.ts";

@@ -2,8 +2,8 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { TschLinkLayer } from "../../sim/radio/ieee802154/modes/tsch/link-layer.ts";
 import { surveyRun } from "../../src/features/explain/incident-survey.ts";
 import { SetupError } from "../../src/run/base/setup-error.ts";
-import { build as buildScenario } from "../../src/run/build/build.ts";
 import { estimateSaturatedMessages } from "../../src/run/plan/saturated-messages.ts";
+import { build as buildScenario } from "../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
 const SCENARIO = `title: One link

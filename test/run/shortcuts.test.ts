@@ -1,7 +1,7 @@
 // Scenarios in which a shortcut of the engine once changed the result. The composition test holds the general law.
 import { expect, it } from "vitest";
 import { World } from "../../sim/world.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { scenarioOf } from "../support/scenarios.ts";
 
 const SENSOR = `sensor: { kind: episodes, every: 1 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 5 min, lasts: 1 min, magnitude: [15 Hz, 30 Hz] } }

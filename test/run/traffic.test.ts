@@ -1,7 +1,7 @@
 // Scenarios with generated traffic instead of a sensor. `set` holds overrides, as `--set` takes them.
 import { describe, expect, it } from "vitest";
-import { build } from "../../src/run/build/build.ts";
 import { jainIndex } from "../../src/run/metrics/throughput.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { withComparison } from "../../src/study/versus/versus.ts";
 import { codesOf } from "../support/diagnostics.ts";
 import { violationsOf } from "../support/invariants.ts";

@@ -8,8 +8,8 @@ import { streamKey } from "../../models/base/random.ts";
 import { TrainedSpaces } from "../../sim/protocol/resonance/alignment/trained-spaces.ts";
 import { World } from "../../sim/world.ts";
 import { parseScenario } from "../../src/loader/load.ts";
-import { build } from "../../src/run/build/build.ts";
 import { run } from "../../src/run/run.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { fileOfShipped, scenarioOf } from "../support/scenarios.ts";
 
 const file = fileOfShipped("no-server");

@@ -1,8 +1,8 @@
 /** A node's work, deliveries and lifetime must not depend on the size of the network, at equal density and nodes per gateway. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { build } from "../../src/run/build/build.ts";
 import { runProtocol } from "../../src/run/phases/protocol-run.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { bearings, scenarioOf } from "../support/scenarios.ts";
 

@@ -7,7 +7,7 @@ import { shrinkTrial } from "../../src/features/hunt/shrink.ts";
 import { parseScenario } from "../../src/loader/load.ts";
 import { parametersAt } from "../../src/loader/sweep/cells.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
-import { build } from "../../src/run/build/build.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { projects } from "../platform/node/user-modules/project.ts";
 
 const moduleWith = (body: string) => `import { defineMobility } from "resonance-sim/models";

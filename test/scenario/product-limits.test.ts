@@ -4,8 +4,8 @@ import { expect, it } from "vitest";
 import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import { checkScenario } from "../../src/platform/node/scenario-file.ts";
-import { build } from "../../src/run/build/build.ts";
-import { estimateMemory, memoryWarnings } from "../../src/run/build/memory.ts";
+import { build } from "../../src/run/setup/build.ts";
+import { estimateMemory, memoryWarnings } from "../../src/run/setup/memory.ts";
 
 const SITE = {
   duration: "1 h",

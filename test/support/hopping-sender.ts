@@ -2,7 +2,7 @@
 import type { Host, Protocol } from "../../sim/host.ts";
 import { AT_ONCE, channelKhz, NEVER, type PhyFrame } from "../../sim/phy.ts";
 import { DEFAULT_HANDLERS } from "../../sim/protocol/custom/define-protocol.ts";
-import { buildWorld } from "../../src/run/build/world.ts";
+import { buildWorld } from "../../src/run/setup/world.ts";
 import { scenarioOf } from "./scenarios.ts";
 
 export const CHANNELS = Array.from({ length: 16 }, (_, i) => 11 + i);

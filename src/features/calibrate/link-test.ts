@@ -6,8 +6,8 @@ import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import { World } from "../../../sim/world.ts";
 import { parseScenario } from "../../loader/load.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
-import { buildWorld } from "../../run/build/world.ts";
 import { InputError } from "../../run/input-error.ts";
+import { buildWorld } from "../../run/setup/world.ts";
 import { formatProblem } from "../../scenario/problem.ts";
 import { channelSections, type FittedChannel, linkTable } from "./fragment.ts";
 

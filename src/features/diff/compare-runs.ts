@@ -13,10 +13,10 @@ import type { Observer } from "../../../sim/observer.ts";
 import { ObserverHub } from "../../../sim/observer-hub.ts";
 import { World } from "../../../sim/world.ts";
 import { mapYields, runInSlices, SLICES } from "../../run/base/slices.ts";
-import { type BuiltScenario, partOf } from "../../run/build/build.ts";
 import { runProtocol } from "../../run/phases/protocol-run.ts";
 import type { BuiltProtocol } from "../../run/plan/built-protocol.ts";
 import type { ProtocolResult } from "../../run/result/result.ts";
+import { type BuiltScenario, partOf } from "../../run/setup/build.ts";
 import { compareMetrics, type MetricDifference } from "./compare-metrics.ts";
 import { type Observable, observablesEqual } from "./observable.ts";
 

@@ -1,9 +1,9 @@
 /** Compares the events and metrics of two runs. */
 
-import { TIE_SHUFFLE_NOTE } from "../../run/build/assumptions.ts";
 import { checkInstant } from "../../run/checkpoint/fork.ts";
 import { InputError } from "../../run/input-error.ts";
 import { correctionsSince } from "../../run/result/affected-results.ts";
+import { TIE_SHUFFLE_NOTE } from "../../run/setup/assumptions.ts";
 import { VERSION } from "../../run/version.ts";
 import type { CommandResult, OnStage } from "../command-result.ts";
 import { prepareRun, runPart, scenariosOf, storedVersion } from "../simulation/index.ts";

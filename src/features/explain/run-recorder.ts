@@ -7,9 +7,9 @@ import type { Comparing, Comparison } from "../../../sim/protocol/framework/chan
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { TimedCallback } from "../../run/base/slices.ts";
-import type { BuiltScenario } from "../../run/build/build.ts";
 import { subscriberView } from "../../run/evaluation/event-matching.ts";
 import type { EstimateRecord } from "../../run/recorders/estimate-record.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
 import { createTimePhrases, findRunDates, type TimePhrases } from "../../run/text/run-dates.ts";
 import type { UpdateSeries } from "../../run/truth/detection.ts";
 import { type Alarm, buildEvaluationCase, createEstimateRecord, findSinkNodes, SINK_SLOT } from "./alarms.ts";

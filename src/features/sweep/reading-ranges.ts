@@ -1,6 +1,6 @@
 /** Converts the errors of shortened runs to the ranges of full ones, and caches those ranges. */
 
-import { buildWorld } from "../../run/build/world.ts";
+import { buildWorld } from "../../run/setup/world.ts";
 import { splitByNetwork } from "../../scenario/network-overrides.ts";
 import { variedPaths } from "../../scenario/sweep/axis.ts";
 import { measureRanges, withRanges } from "../../study/search/error-range.ts";

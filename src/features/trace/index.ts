@@ -1,9 +1,9 @@
 /** Finds the chain of events that led to an event or a delivery in the trace of a stored run. */
 import { formatSampleValue, isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { createAnswer, listing } from "../../../reports/answer/answer.ts";
-import { buildWorld } from "../../run/build/world.ts";
 import { CheckpointError } from "../../run/checkpoint/checkpoint.ts";
 import { InputError } from "../../run/input-error.ts";
+import { buildWorld } from "../../run/setup/world.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
 import { splitByNetwork } from "../../scenario/network-overrides.ts";

@@ -2,10 +2,10 @@
 
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
-import { type BuiltScenario, build, networkOf } from "../../run/build/build.ts";
 import { findUnusedSettings } from "../../run/checks/unused-settings.ts";
 import type { BuiltProtocol } from "../../run/plan/built-protocol.ts";
 import { needsRoutes } from "../../run/plan/network-plan.ts";
+import { type BuiltScenario, build, networkOf } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/site/file-texts.ts";
 import { breaksRoutes } from "../../run/site/relay-loss.ts";
 import { isWithin, scenarioOfProtocols } from "../../scenario/network-overrides.ts";

@@ -6,8 +6,8 @@ import { type LoadedSweep, type LoadSweepOptions, loadSweep } from "../../loader
 import { assignAxes, axesOf, axisGroups, restrictToAxes } from "../../loader/sweep/protocol-axes.ts";
 import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
-import { build } from "../../run/build/build.ts";
-import { checkMemory, estimateMemory, type MemoryNeed } from "../../run/build/memory.ts";
+import { build } from "../../run/setup/build.ts";
+import { checkMemory, estimateMemory, type MemoryNeed } from "../../run/setup/memory.ts";
 import { formatProblem, inCell, type ScenarioProblem } from "../../scenario/problem.ts";
 import type { Count } from "../../study/progress.ts";
 import { selectInSweep, selectProtocols } from "../../study/protocol-selection.ts";

@@ -2,10 +2,10 @@
 
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { runToEnd, SLICES } from "../../run/base/slices.ts";
-import { type BuiltScenario, build } from "../../run/build/build.ts";
 import { type ProtocolRunOptions, runProtocol } from "../../run/phases/protocol-run.ts";
 import { provisionalResult } from "../../run/phases/provisional.ts";
 import type { DelegatedOutcome } from "../../run/run.ts";
+import { type BuiltScenario, build } from "../../run/setup/build.ts";
 import { Tabulation } from "../../run/tables/run-tables.ts";
 import { openJobScenario, type WrittenSource } from "./job-scenario.ts";
 

@@ -7,7 +7,7 @@ import { type CheckText, findWholeRefusal, type Refusal } from "../../loader/ref
 import { firstCell } from "../../loader/sweep/cells.ts";
 import { loadSweep } from "../../loader/sweep/load-sweep.ts";
 import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
-import { build } from "../../run/build/build.ts";
+import { build } from "../../run/setup/build.ts";
 import type { ScenarioProblem } from "../../scenario/problem.ts";
 import type { Request } from "./command.ts";
 import { type OpenResult, openLoaded, type ReadFile, setupProblem, withFragment } from "./scenario-file.ts";

@@ -6,7 +6,7 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { maskSettings } from "../../../models/encoder/text-masks.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
-import { build } from "../../run/build/build.ts";
+import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/site/file-texts.ts";
 import type { StoredVectors } from "../../run/store/stored-vectors.ts";
 import type { FreeSettings } from "../../scenario/description.ts";

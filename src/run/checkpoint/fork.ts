@@ -14,9 +14,9 @@ import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
 import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "../base/setup-error.ts";
-import { type BuiltScenario, build, joinParts } from "../build/build.ts";
-import { buildProtocol } from "../build/protocol.ts";
 import { buildEvaluationSetup } from "../plan/evaluation-setup.ts";
+import { type BuiltScenario, build, joinParts } from "../setup/build.ts";
+import { buildProtocol } from "../setup/protocol.ts";
 import type { FileTexts } from "../site/file-texts.ts";
 
 /**

@@ -1,8 +1,8 @@
 /** Replays a run for its digests only, without metrics or tables. */
 import { World } from "../../../sim/world.ts";
 import { runInSlices, SLICES } from "../base/slices.ts";
-import { type BuiltScenario, partOf } from "../build/build.ts";
 import type { ProtocolRunOptions } from "../phases/protocol-run.ts";
+import { type BuiltScenario, partOf } from "../setup/build.ts";
 
 /**
  * Computes each protocol's digest up to a time, yielding the fraction done.

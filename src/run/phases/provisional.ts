@@ -2,10 +2,10 @@
 
 import { US_PER_S } from "../../../models/base/units.ts";
 import { titlesField } from "../../scenario/protocol-titles.ts";
-import type { BuiltScenario } from "../build/build.ts";
 import { showField } from "../expect/parse-expectation.ts";
 import type { ProtocolResult, RunResult } from "../result/result.ts";
 import { describeFilter, describeHardware, findSharedSettings } from "../result/stated-settings.ts";
+import type { BuiltScenario } from "../setup/build.ts";
 import { VERSION } from "../version.ts";
 
 /** The fields of a run's result that describe its site. */

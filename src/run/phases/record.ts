@@ -1,12 +1,12 @@
 import { World } from "../../../sim/world.ts";
 import { runInSlices, SLICES, type TimedCallback } from "../base/slices.ts";
-import { type BuiltScenario, partOf } from "../build/build.ts";
 import { Invariants } from "../invariants/invariants.ts";
 import { RecoveryMeter } from "../metrics/fault-recovery.ts";
 import type { BuiltProtocol } from "../plan/built-protocol.ts";
 import type { BuiltWorld } from "../plan/built-world.ts";
 import type { LifePlan } from "../plan/life-plan.ts";
 import type { Recorder } from "../recorders/recorder.ts";
+import { type BuiltScenario, partOf } from "../setup/build.ts";
 import { checkMessageCount } from "../site/node-sources.ts";
 import type { ProtocolRunOptions } from "./protocol-run-options.ts";
 import { createRecorders, type Recorders } from "./recorders.ts";

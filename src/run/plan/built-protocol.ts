@@ -1,4 +1,4 @@
-/** What `build/protocol.ts` makes of a protocol's settings, for the checks, the recorders and the diagnoses to read. */
+/** What `setup/protocol.ts` makes of a protocol's settings, for the checks, the recorders and the diagnoses to read. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";

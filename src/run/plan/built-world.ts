@@ -1,4 +1,4 @@
-/** What `build/world.ts` makes of a scenario, for the checks, the recorders and the diagnoses to read. */
+/** What `setup/world.ts` makes of a scenario, for the checks, the recorders and the diagnoses to read. */
 
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { WindowLabels } from "../../../models/base/signal-windows.ts";

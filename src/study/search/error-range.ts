@@ -5,8 +5,8 @@
 
 import { meanOf } from "../../../models/base/sums.ts";
 import { sharedSymbols } from "../../../models/base/symbolic-samples.ts";
-import type { BuiltScenario } from "../../run/build/build.ts";
 import { ReadingErrors } from "../../run/evaluation/reading-errors.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
 import { GroundTruth } from "../../run/truth/ground-truth.ts";
 import type { StudyQuestion } from "../conclusion/index.ts";
 import type { Measures } from "../study.ts";

@@ -3,7 +3,7 @@
 import { sumOf } from "../../../models/base/sums.ts";
 import { distanceM, type Position } from "../../../models/placement/placement.ts";
 import { writtenConditions } from "../../loader/sweep/check-conditions.ts";
-import type { BuiltScenario } from "../../run/build/build.ts";
+import type { BuiltScenario } from "../../run/setup/build.ts";
 import { namesAnyNode } from "../../run/site/node-names.ts";
 import { toSweptValue } from "../../scenario/sweep/format-value.ts";
 import { MAX_SEED_MULTIPLE } from "../conclusion/index.ts";

@@ -3,7 +3,7 @@ import { World } from "../../../sim/world.ts";
 import { RunInstruments } from "../../features/trace/instruments.ts";
 import { encodeParquetTrace } from "../../features/trace/write-trace.ts";
 import { loadScenario } from "../../platform/node/load-scenario.ts";
-import { build } from "../../run/build/build.ts";
+import { build } from "../../run/setup/build.ts";
 import { fileOfShipped, SHIPPED } from "../scenarios.ts";
 import { cpuSeconds, memoryMb } from "./measure.ts";
 import { choiceOf, optionsOf } from "./options.ts";

@@ -5,9 +5,9 @@ import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { builtInScenario } from "../../loader/load.ts";
-import { build } from "../../run/build/build.ts";
 import type { RunResult } from "../../run/result/result.ts";
 import { run } from "../../run/run.ts";
+import { build } from "../../run/setup/build.ts";
 
 /**
  * Runs a scenario.

@@ -1,7 +1,7 @@
 /** The receive current of a Heltec V3 board depends on the mesh firmware that runs on it. Expected arrays list nodes 1 to 3. */
 import { describe, expect, it } from "vitest";
 import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const FIELD = `title: field

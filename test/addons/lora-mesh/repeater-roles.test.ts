@@ -1,6 +1,6 @@
 /** If some nodes are mains-powered, only they and the gateway are relays; the others are leaves. MeshCore's repeaters must be relays. */
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { setupErrorOf } from "../../run/setup-errors.ts";
 import { violationsOf } from "../../support/invariants.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { builtInScenario } from "../../../src/loader/load.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 
 const SITE = `title: Hall
 duration: 10 min

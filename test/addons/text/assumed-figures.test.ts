@@ -3,10 +3,10 @@ import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { VariantCatalogue } from "../../../models/base/parameters.ts";
 import { planFlip } from "../../../src/features/variations/flip.ts";
 import { findAcceleratorRanges } from "../../../src/features/variations/flip-ranges.ts";
-import { findAssumedFigures } from "../../../src/run/build/assumed-figures.ts";
-import { describeAssumedFigure } from "../../../src/run/build/assumptions.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { findAssumedFigures } from "../../../src/run/setup/assumed-figures.ts";
+import { describeAssumedFigure } from "../../../src/run/setup/assumptions.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: A model of 800 kB on Slim-Llama

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { RunRecorder } from "../../../src/features/explain/run-recorder.ts";
-import { build } from "../../../src/run/build/build.ts";
-import { buildProtocol } from "../../../src/run/build/protocol.ts";
-import { buildWorld } from "../../../src/run/build/world.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { buildProtocol } from "../../../src/run/setup/protocol.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const S = 1e6;

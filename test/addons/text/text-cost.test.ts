@@ -2,10 +2,10 @@
 import { expect, it } from "vitest";
 import { countOwnEncoders } from "../../../src/features/break-even/compute.ts";
 import { SetupError } from "../../../src/run/base/setup-error.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { buildForked } from "../../../src/run/checkpoint/fork.ts";
 import { MEAN_TEXT_COST_NOTE } from "../../../src/run/plan/text-cost.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const LETTER_OPERATIONS = 4.48e6;

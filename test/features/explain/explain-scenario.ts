@@ -2,8 +2,8 @@
 
 import { type Explained, type ExplainTarget, explainRun } from "../../../src/features/explain/explain-run.ts";
 import { runToEnd } from "../../../src/run/base/slices.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { runProtocol } from "../../../src/run/phases/protocol-run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const LOG = ["timestamp,value,node"];

@@ -5,8 +5,8 @@ import { Trace } from "../../../sim/trace/trace.ts";
 import { World } from "../../../sim/world.ts";
 import { buildSequenceDiagram } from "../../../src/features/explain/sequence.ts";
 import { drawSequence, MAX_PARTICIPANTS, MAX_STEPS } from "../../../src/features/explain/sequence-steps.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { QuestionError } from "../../../src/run/input-error.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const SCENARIO = `

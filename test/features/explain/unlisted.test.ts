@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { explainAnswer } from "../../../src/features/explain/explain-answer.ts";
 import { explainRun } from "../../../src/features/explain/explain-run.ts";
 import { runToEnd } from "../../../src/run/base/slices.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const SITE = `duration: 5 s

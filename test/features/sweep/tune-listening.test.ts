@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { findListening } from "../../../src/features/sweep/tune/chosen-listening.ts";
 import { planSites } from "../../../src/features/sweep/tune/search-jobs.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { settingsAt } from "../../../src/study/search/pattern-search.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";

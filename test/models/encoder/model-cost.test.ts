@@ -1,7 +1,7 @@
 // `operations`, `size` and `weights` give the level encoders the cost of a model, and leave their vectors alone.
 import { describe, expect, it } from "vitest";
 import { tableWork } from "../../../models/encoder/table/settings.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { codesOf } from "../../support/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";

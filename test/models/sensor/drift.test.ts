@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { cycleShift, risenShift } from "../../../models/sensor/drift.ts";
 import { loadScenario } from "../../../src/index.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 
 describe("a rise time", () => {
   const episodes = { windows: [[100, 400] as const], offsets: [6] };

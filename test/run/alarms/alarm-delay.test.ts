@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { overridesOf } from "../../../src/features/variations/index.ts";
 import { loadScenario, run, sweep } from "../../../src/index.ts";
-import { build, partOf } from "../../../src/run/build/build.ts";
 import { ALARM_DELAY, findMetric } from "../../../src/run/metrics/registry.ts";
 import { surveyRoutes } from "../../../src/run/plan/surveyed-routes.ts";
+import { build, partOf } from "../../../src/run/setup/build.ts";
 import { concludeStudy, findObstacle } from "../../../src/study/conclusion/index.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadScenario } from "../../../src/index.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { logFolder, ONE_NODE, resultOf, slowestOf } from "./site.ts";
 
 const { logs, logOf } = logFolder();

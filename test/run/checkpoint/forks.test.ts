@@ -4,10 +4,10 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
-import type { BuiltScenario } from "../../../src/run/build/build.ts";
 import { buildForked, type Fork } from "../../../src/run/checkpoint/fork.ts";
 import type { DigestMark } from "../../../src/run/phases/protocol-run.ts";
 import { run } from "../../../src/run/run.ts";
+import type { BuiltScenario } from "../../../src/run/setup/build.ts";
 import type { Scenario } from "../../../src/scenario/resolved.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

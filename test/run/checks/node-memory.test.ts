@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { modelWork } from "../../../models/encoder/model-cost.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { nodeMemoryWarnings } from "../../../src/run/checks/node-memory.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const SITE = `duration: 10 min

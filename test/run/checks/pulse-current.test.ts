@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { cells } from "../../../models/battery/cells.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: A cell for small currents

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { buildWorld } from "../../../src/run/build/world.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

@@ -3,8 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { planStudyFromText } from "../../../src/features/sweep/study-plan.ts";
 import { simulateJob } from "../../../src/platform/node/simulate-job.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { findUnusedSettings } from "../../../src/run/checks/unused-settings.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { DiagnosticTally } from "../../../src/study/diagnostic-tally.ts";
 import { withDiagnostics } from "../../../src/study/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";

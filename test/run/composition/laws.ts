@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { World } from "../../../sim/world.ts";
 import { loadScenario, run } from "../../../src/index.ts";
-import { build, partOf } from "../../../src/run/build/build.ts";
+import { build, partOf } from "../../../src/run/setup/build.ts";
 import { fileOf, isAccepted, periods, protocolOf, type Row, scenarioOf } from "./scenarios.ts";
 
 export const simulate = (scenario: object, isChecked = false) =>

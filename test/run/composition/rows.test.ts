@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadScenario } from "../../../src/index.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { describeRouteSite, findProtocol } from "../../../src/scenario/protocol-profile.ts";
 import { PARTS } from "./all-pairs.ts";
 import { findUncovered, isUsable } from "./pairs.ts";

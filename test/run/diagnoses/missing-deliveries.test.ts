@@ -1,8 +1,8 @@
 /** Plants one cause of missing deliveries at a time, and reads the warning and `explain`. */
 import { expect, it } from "vitest";
 import { explainRun } from "../../../src/features/explain/explain-run.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { LossRecord } from "../../../src/run/recorders/loss-record.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const COMMON = `

@@ -1,8 +1,8 @@
 // `sensor.sharedWithin`: the count, the list of alarms, the warnings and `explain` must agree on incidents.
 import { describe, expect, it } from "vitest";
 import { surveyRun } from "../../../src/features/explain/incident-survey.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

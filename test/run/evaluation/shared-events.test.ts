@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { streamKey } from "../../../models/base/random.ts";
 import { episodeAt } from "../../../models/sensor/episode-process.ts";
 import { drawNearbyEpisodes, resolveOverlaps } from "../../../models/sensor/shared-episodes.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 describe("episodes with a position", () => {

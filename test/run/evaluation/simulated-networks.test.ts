@@ -1,8 +1,8 @@
 // Estimate metrics compare what the sink holds with the ground truth. `aoiS` is the age of information, and `aoiiS` the time for
 // which the estimate has been off by more than the tolerance.
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/build/build.ts";
 import type { Metrics } from "../../../src/run/result/result.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const BASE = `

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { workloadWarnings } from "../../../src/run/build/workload.ts";
 import { metricValue } from "../../../src/run/metrics/metric-value.ts";
 import { METRIC_ENTRIES } from "../../../src/run/metrics/registry.ts";
+import { workloadWarnings } from "../../../src/run/setup/workload.ts";
 import { bearings, runText, scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: Three senders

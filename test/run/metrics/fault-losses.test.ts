@@ -1,8 +1,8 @@
 // Recovery awaits only a node that lost something to the fault. Each loss has a twin in which nothing is lost.
 import { describe, expect, it } from "vitest";
 import { runToEnd } from "../../../src/run/base/slices.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { runProtocol } from "../../../src/run/phases/protocol-run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 // gateway, node-1, node-2, node-3. The readings are constant, so a node is quiet after its first message.

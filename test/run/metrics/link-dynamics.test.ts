@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/build/build.ts";
 import { networkConnectivity } from "../../../src/run/plan/connectivity.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { buildPositionsTable } from "../../../src/run/tables/positions-table.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 

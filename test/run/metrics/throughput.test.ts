@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { World } from "../../../sim/world.ts";
 import { loadScenario, run } from "../../../src/index.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { Invariants } from "../../../src/run/invariants/invariants.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { projects } from "../../platform/node/user-modules/project.ts";
 import { codesOf } from "../../support/diagnostics.ts";
 

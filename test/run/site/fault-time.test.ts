@@ -1,6 +1,6 @@
 // A fault's start (`at`) may be a date, which is resolved to the time since the start of the run.
 import { expect, it } from "vitest";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { findLinkInRange, receivedDbm } from "../../../sim/net/air/power-rows.ts";
 import { createMedium, nodePowerDbm } from "../../../sim/radio/medium-factory.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 /** The gateway, node-1 and node-2 in a line; their indices are 2, 0 and 1. */

@@ -1,8 +1,8 @@
 // `nodes.groups` gives some nodes other hardware: board, battery, or peripherals (`draws`). The network is a line of four sensors
 // with the gateway in the middle. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/build/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { measureRanges } from "../../../src/study/search/error-range.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

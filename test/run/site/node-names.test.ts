@@ -1,7 +1,7 @@
 // Settings that name nodes are validated against the network, here one with the nodes tower, hill, church and school.
 // `ifKind(kind, row)` includes a row only if the add-on that provides that protocol is installed.
 import { describe, expect, it } from "vitest";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { requireNode } from "../../../src/run/site/node-names.ts";
 import { scenarioDescription } from "../../../src/scenario/description.ts";
 import { ifKind } from "../../support/kinds.ts";

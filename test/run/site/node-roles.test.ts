@@ -3,8 +3,8 @@
 
 import { describe, expect, it } from "vitest";
 import type { Observer } from "../../../sim/observer.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { thrownBy } from "../../input/support.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";

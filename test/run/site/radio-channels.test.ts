@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { findLink, receivedDbm, rowsOnChannel } from "../../../sim/net/air/power-rows.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import { buildWorld } from "../../../src/run/build/world.ts";
 import { run } from "../../../src/run/run.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `

@@ -3,8 +3,8 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import type { PathLoss } from "../../../models/channel/path-loss.ts";
 import type { RadioRows } from "../../../sim/net/air/power-rows.ts";
 import { buildRowsFromPositions, type PositionedField } from "../../../sim/net/air/rows-from-positions.ts";
-import { buildWorld } from "../../../src/run/build/world.ts";
 import { run } from "../../../src/run/run.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { RecentRows } from "../../../src/run/site/recent-rows.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

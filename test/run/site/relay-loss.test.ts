@@ -2,7 +2,7 @@
 // `vital` counts the relays whose loss disconnects a node, `behind` the nodes routed through the main relay, and `stranded` those
 // of them without another path. Routes are static, so all nodes behind a failed relay go unheard (`unheardAfterFaults`).
 import { expect, it } from "vitest";
-import { buildWorld } from "../../../src/run/build/world.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { relayLoss } from "../../../src/run/site/relay-loss.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 

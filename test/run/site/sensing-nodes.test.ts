@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../src/loader/load.ts";
 import { SetupError } from "../../../src/run/base/setup-error.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { thrownBy } from "../../input/support.ts";
 import { hasKind } from "../../support/kinds.ts";
 

@@ -6,9 +6,9 @@ import { MAX_DEVIATION_DB } from "../../../models/channel/fading.ts";
 import { receivedDbm } from "../../../sim/net/air/power-rows.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { parseScenario } from "../../../src/loader/load.ts";
-import { buildWorld } from "../../../src/run/build/world.ts";
 import { findUnusedSettings } from "../../../src/run/checks/unused-settings.ts";
 import { run } from "../../../src/run/run.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 

@@ -1,7 +1,7 @@
 // Which node of a file becomes the gateway, and which nodes the numbers of a track file then move.
 import { describe, expect, it } from "vitest";
 import { SetupError } from "../../../src/run/base/setup-error.ts";
-import { buildWorld } from "../../../src/run/build/world.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { codesOf, valuesOf } from "../../support/diagnostics.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

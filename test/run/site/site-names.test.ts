@@ -3,8 +3,8 @@
 import { describe, expect, it } from "vitest";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
 import { PartitionError } from "../../../src/run/base/setup-error.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { valuesOf } from "../../support/diagnostics.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -4,9 +4,9 @@ import { describe, expect, it } from "vitest";
 import { topologyCatalogue } from "../../../models/topology/catalogue.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { createMedium } from "../../../sim/radio/medium-factory.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { networkConnectivity } from "../../../src/run/plan/connectivity.ts";
 import { run } from "../../../src/run/run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 

@@ -2,7 +2,7 @@
 // The log has two nodes, freezer and boiler; a scenario with more nodes adds copies of them.
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../src/loader/load.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { evaluateScene, type Scene } from "../evaluation/scene.ts";

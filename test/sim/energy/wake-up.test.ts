@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { checkC, emptyCellC, emptyWindowC, frameWakeC } from "../../../sim/radio/ieee802154/wake-up-charge.ts";
-import { buildWorld } from "../../../src/run/build/world.ts";
+import { buildWorld } from "../../../src/run/setup/world.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 
 const { nrf52840, telosb } = boardCatalogue;

@@ -5,7 +5,7 @@ import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { decompressWithoutAddresses } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegmentUnchecked } from "../../../sim/net/tcp/segment.ts";
 import { World } from "../../../sim/world.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 import { toyProtocol } from "../../support/toy-protocols.ts";
 import { letters } from "./tcp/support.ts";

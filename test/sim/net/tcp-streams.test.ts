@@ -14,7 +14,7 @@ import type { Host, Protocol } from "../../../sim/host.ts";
 import type { MqttGatewayNode } from "../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { type Tally, tallied } from "../../support/tally.ts";
 import { PLAIN, type WorldRecipe, worldOf } from "../../support/worlds.ts";

@@ -7,7 +7,7 @@ import { PhaseLockedNode } from "../../../sim/protocol/resonance/phase-locking/p
 import { WakeSchedule } from "../../../sim/radio/ieee802154/wake-schedule.ts";
 import { World } from "../../../sim/world.ts";
 import { defineProtocol } from "../../../src/protocol.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { plainHost } from "../../platform/node/user-modules/plain-host.ts";
 import { assertProperty, checkProperty, reach } from "../../support/properties.ts";
 import { scenarioOf } from "../../support/scenarios.ts";

@@ -2,8 +2,8 @@
 
 import { type CommonFault, commonFaults, impactOf, MAX_FAULT_SEEDS } from "../../../features/variations/index.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
-import { buildWorld } from "../../../run/build/world.ts";
 import type { FaultImpactReport } from "../../../run/result/fault-impact.ts";
+import { buildWorld } from "../../../run/setup/world.ts";
 import { relayLoss } from "../../../run/site/relay-loss.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { AdviceEvaluation } from "./evaluation.ts";

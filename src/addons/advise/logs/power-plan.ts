@@ -3,8 +3,8 @@
 import type { Request } from "../../../platform/node/command.ts";
 import { openScenarioText } from "../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../run/base/setup-error.ts";
-import { buildWorld } from "../../../run/build/world.ts";
 import type { BuiltWorld } from "../../../run/plan/built-world.ts";
+import { buildWorld } from "../../../run/setup/world.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { refusingOutOfRange } from "../../../scenario/resolved.ts";
 import type { SweptValue } from "../../../scenario/sweep/axis.ts";

@@ -1,7 +1,7 @@
 /** Finds the listening modes of the chosen settings. */
 
 import { SetupError } from "../../../run/base/setup-error.ts";
-import { type BuiltScenario, build } from "../../../run/build/build.ts";
+import { type BuiltScenario, build } from "../../../run/setup/build.ts";
 import { routingTree } from "../../../run/site/relay-loss.ts";
 import { scenarioOfProtocols } from "../../../scenario/network-overrides.ts";
 import { isSettings, valueAt } from "../../../scenario/shape.ts";

@@ -6,7 +6,7 @@ import type { Encoder } from "../../../../models/base/encoder.ts";
 import { deriveKey, streamKey } from "../../../../models/base/random.ts";
 import { train } from "../../../features/train/index.ts";
 import { loadScenario } from "../../../platform/node/load-scenario.ts";
-import { buildWorld } from "../../../run/build/world.ts";
+import { buildWorld } from "../../../run/setup/world.ts";
 import { builtInCatalogues } from "../../../scenario/built-in-catalogues.ts";
 import { meanEstimate } from "../../../study/estimate.ts";
 import { toValue } from "../contest.ts";

@@ -8,7 +8,7 @@ import { afterAll, expect, it } from "vitest";
 import { parse } from "yaml";
 import { requireOpened } from "../../../../src/platform/node/load-scenario.ts";
 import { openScenario } from "../../../../src/platform/node/scenario-file.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { called } from "../../../cli/call.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { sweepHere } from "../../../support/threads-here.ts";

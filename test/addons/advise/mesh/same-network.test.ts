@@ -10,9 +10,9 @@ import { formatMeshAssumptions } from "../../../../src/addons/advise/mesh/topolo
 import { requireOpened } from "../../../../src/platform/node/load-scenario.ts";
 import { writeManaged } from "../../../../src/platform/node/output/managed-files.ts";
 import { openScenarioText } from "../../../../src/platform/node/scenario-file.ts";
-import { build } from "../../../../src/run/build/build.ts";
 import { networkConnectivity } from "../../../../src/run/plan/connectivity.ts";
 import { run } from "../../../../src/run/run.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { codesOf, valuesOf } from "../../../support/diagnostics.ts";
 import { EXAMPLES } from "../../importers/mesh/examples.ts";

@@ -4,7 +4,7 @@ import { formatMeshHeader } from "../../../../models/data/site/mesh-table.ts";
 import { hasPositions, parsePositions } from "../../../../models/data/site/position-table.ts";
 import { parseMesh } from "../../../../src/addons/importers/mesh/parse-mesh.ts";
 import { loadScenario } from "../../../../src/index.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { valuesOf } from "../../../support/diagnostics.ts";
 import { EXAMPLES } from "./examples.ts";

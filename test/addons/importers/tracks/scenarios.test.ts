@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { inspectFile } from "../../../../src/addons/advise/draft/inspect-log.ts";
 import { validateScenario } from "../../../../src/features/validate/index.ts";
 import { SetupError } from "../../../../src/run/base/setup-error.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 

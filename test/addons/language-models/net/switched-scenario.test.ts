@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { LinkMediumSpec } from "../../../../sim/net/link-spec.ts";
 import { SetupError } from "../../../../src/run/base/setup-error.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { violationsOf } from "../../../support/invariants.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 

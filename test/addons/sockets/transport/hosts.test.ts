@@ -5,7 +5,7 @@ import type { VirtualHost } from "../../../../sim/node/virtual-host.ts";
 import { SteppedClock } from "../../../../src/addons/sockets/transport/clock/stepped-clock.ts";
 import { NoStreamsError, SocketHost } from "../../../../src/addons/sockets/transport/socket-host.ts";
 import { openScenario } from "../../../../src/platform/node/scenario-file.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 

@@ -9,8 +9,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import { World } from "../../../../sim/world.ts";
 import { planNode } from "../../../../src/addons/sockets/node/plan.ts";
 import { openScenario } from "../../../../src/platform/node/scenario-file.ts";
-import { build } from "../../../../src/run/build/build.ts";
 import { splitFrameByLayer } from "../../../../src/run/recorders/layer-breakdown.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { type Temporary, temporaryFolder } from "../../../cli/temporary.ts";
 import { writeTinyModel } from "../../../support/tiny-sentence-model.ts";
 import { type Delivery, Mesh } from "./mesh.ts";

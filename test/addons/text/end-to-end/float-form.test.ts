@@ -6,7 +6,7 @@ import { SharedSpaceCodec } from "../../../../sim/protocol/resonance/state-codec
 import { packings } from "../../../../sim/protocol/resonance/vector/packings.ts";
 import { World } from "../../../../sim/world.ts";
 import { openScenario } from "../../../../src/platform/node/scenario-file.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
 
 const { write, remove } = temporaryFolder();

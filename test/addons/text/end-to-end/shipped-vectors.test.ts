@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { loadScenario } from "../../../../src/index.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { root } from "../../../../src/tools/project.ts";
 
 function encoderWith(...set: string[]) {

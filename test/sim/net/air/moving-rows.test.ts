@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createCursors } from "../../../../models/mobility/track.ts";
 import { receivedDbm } from "../../../../sim/net/air/power-rows.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 
 // Large enough for a cut-off and a grid of several cells.

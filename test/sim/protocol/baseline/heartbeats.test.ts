@@ -1,7 +1,7 @@
 // A heartbeat is what a node sends when it has had nothing to report for the time `reporting.silence`; by default one hour.
 // In the metrics, `transmissions` counts the readings that nodes published, not frames.
 import { describe, expect, it } from "vitest";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 
 /** The thresholds are so wide that only first readings and heartbeats are sent. */

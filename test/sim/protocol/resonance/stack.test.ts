@@ -9,8 +9,8 @@ import { decodeFrame } from "../../../../sim/protocol/resonance/v-frames/decode.
 import { DTYPE, TYPE } from "../../../../sim/protocol/resonance/v-frames/frame-format.ts";
 import { framings } from "../../../../sim/protocol/resonance/v-frames/v-frames.ts";
 import { World } from "../../../../sim/world.ts";
-import { build } from "../../../../src/run/build/build.ts";
 import { runProtocol } from "../../../../src/run/phases/protocol-run.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
 import { ifKind } from "../../../support/kinds.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";

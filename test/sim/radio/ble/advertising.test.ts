@@ -4,8 +4,8 @@ import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { DEFAULT_HANDLERS } from "../../../../sim/protocol/custom/define-protocol.ts";
 import { bitErrorRate } from "../../../../sim/radio/ble/phy.ts";
 import { runToEnd } from "../../../../src/run/base/slices.ts";
-import { build } from "../../../../src/run/build/build.ts";
 import { runProtocol } from "../../../../src/run/phases/protocol-run.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { ifKind } from "../../../support/kinds.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 

@@ -5,7 +5,7 @@ import { RadioLinkLayer } from "../../../../sim/radio/ieee802154/link-layer.ts";
 import { macModes } from "../../../../sim/radio/ieee802154/modes/catalogue.ts";
 import { defineMacMode } from "../../../../sim/radio/ieee802154/modes/mac-mode.ts";
 import { RadioError } from "../../../../sim/radio/radio-site.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { setupErrorOf } from "../../../run/setup-errors.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 

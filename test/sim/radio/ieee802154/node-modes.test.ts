@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { buildRoutes } from "../../../../sim/net/routes.ts";
-import { buildWorld } from "../../../../src/run/build/world.ts";
+import { buildWorld } from "../../../../src/run/setup/world.ts";
 import { checkProperty } from "../../../support/properties.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 

@@ -1,6 +1,6 @@
 /** The default retry limit follows the reference implementation of each MAC mode. */
 import { expect, test } from "vitest";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../support/scenarios.ts";
 
 const retriesOf = (radio) => {

@@ -3,8 +3,8 @@ import { describe, expect, it } from "vitest";
 import { buildRoutes } from "../../../../sim/net/routes.ts";
 import { createMedium } from "../../../../sim/radio/medium-factory.ts";
 import { World } from "../../../../sim/world.ts";
-import { build } from "../../../../src/run/build/build.ts";
-import { buildWorld } from "../../../../src/run/build/world.ts";
+import { build } from "../../../../src/run/setup/build.ts";
+import { buildWorld } from "../../../../src/run/setup/world.ts";
 import { runText, scenarioOf } from "../../../support/scenarios.ts";
 
 /** Samples at 0, 10, … 50 min. */

@@ -6,7 +6,7 @@ import { checkKindDescription } from "../../../../src/loader/check-custom-kind.t
 import { ScenarioLoader } from "../../../../src/loader/load.ts";
 import { openLoaded } from "../../../../src/platform/node/scenario-file.ts";
 import { SetupError } from "../../../../src/run/base/setup-error.ts";
-import { build } from "../../../../src/run/build/build.ts";
+import { build } from "../../../../src/run/setup/build.ts";
 import { builtInCatalogues } from "../../../../src/scenario/built-in-catalogues.ts";
 import { scenarioDescription } from "../../../../src/scenario/description.ts";
 import { parseQuantity } from "../../../../src/scenario/quantity.ts";

@@ -3,7 +3,7 @@
 import { US_PER_DAY } from "../../../../../models/base/units.ts";
 import { createMedium } from "../../../../../sim/radio/medium-factory.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
-import { build } from "../../../../run/build/build.ts";
+import { build } from "../../../../run/setup/build.ts";
 import { isWithin, overriddenPaths } from "../../../../scenario/network-overrides.ts";
 import { refusingOutOfRange, type Scenario } from "../../../../scenario/resolved.ts";
 import { offersRpl } from "../../../../scenario/tune/tune-defaults.ts";

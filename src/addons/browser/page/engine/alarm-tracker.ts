@@ -7,8 +7,8 @@ import {
   findAlarmEvents,
   findOnsets,
 } from "../../../../features/explain/page-api.ts";
-import type { BuiltScenario } from "../../../../run/build/build.ts";
 import type { EstimateRecord } from "../../../../run/recorders/estimate-record.ts";
+import type { BuiltScenario } from "../../../../run/setup/build.ts";
 import type { EventIntervals } from "../../../../run/truth/detection.ts";
 import { GroundTruth } from "../../../../run/truth/ground-truth.ts";
 import type { EVENT_KINDS } from "../messages.ts";

@@ -11,7 +11,7 @@ import { bareComparison } from "../../../../features/answer/answer.ts";
 import { withAllDiagnostics } from "../../../../features/answer/answer-diagnostics.ts";
 import { layOutSummary } from "../../../../features/answer/summary.ts";
 import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/study-plan.ts";
-import { buildWorld } from "../../../../run/build/world.ts";
+import { buildWorld } from "../../../../run/setup/world.ts";
 import { splitByNetwork } from "../../../../scenario/network-overrides.ts";
 import { compareStudy } from "../../../../study/comparison.ts";
 import { concludeStudy } from "../../../../study/conclusion/index.ts";

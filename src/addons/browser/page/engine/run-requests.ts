@@ -3,9 +3,9 @@
 import { ScenarioError } from "../../../../platform/node/load-scenario.ts";
 import { simulateJobStepwise } from "../../../../platform/node/simulate-job.ts";
 import { SLICES, type TimedCallback } from "../../../../run/base/slices.ts";
-import { type BuiltScenario, build, partOf } from "../../../../run/build/build.ts";
 import { runProtocol } from "../../../../run/phases/protocol-run.ts";
 import { runBuilt } from "../../../../run/run.ts";
+import { type BuiltScenario, build, partOf } from "../../../../run/setup/build.ts";
 import { withComparison } from "../../../../study/versus/versus.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { EngineRequest, EngineResponse, TraceChunk, UploadRequest, WithoutId } from "../messages.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { withGateway } from "../../../../../src/addons/browser/page/animation/layout-editor.ts";
 import { nodeAt, projectSite } from "../../../../../src/addons/browser/page/animation/map-projection.ts";
 import { buildSiteLayout } from "../../../../../src/addons/browser/page/engine/site-layout.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
 
 const SITE = `

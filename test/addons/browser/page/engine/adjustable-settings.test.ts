@@ -5,7 +5,7 @@ import { listAdjustableSettings } from "../../../../../src/addons/browser/page/e
 import { openRunSpec } from "../../../../../src/addons/browser/page/engine/open-spec.ts";
 import { handleSimulationRequest } from "../../../../../src/addons/browser/page/engine/run-requests.ts";
 import type { RunSpec } from "../../../../../src/addons/browser/page/messages.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 
 /** The files that the scenarios read. */
 const files = Object.fromEntries(

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { buildSiteLayout } from "../../../../../src/addons/browser/page/engine/site-layout.ts";
 import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { type Temporary, temporaryFolder } from "../../../../cli/temporary.ts";
 
 let temporary: Temporary;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { buildSiteLayout } from "../../../../../src/addons/browser/page/engine/site-layout.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
 
 const TEXT = `title: topology with a radio

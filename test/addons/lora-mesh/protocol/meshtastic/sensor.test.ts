@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { World } from "../../../../../sim/world.ts";
 import { meshtastic } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/meshtastic.ts";
 import { encodePacket, PORT } from "../../../../../src/addons/lora-mesh/protocol/meshtastic/packet.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { defaultsOf } from "../../../../support/defaults.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { codesOf, valuesOf } from "../../../../support/diagnostics.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
 

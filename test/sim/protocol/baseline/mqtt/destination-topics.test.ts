@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { mqtt } from "../../../../../sim/protocol/baseline/mqtt/catalogue.ts";
 import { DestinationTopics } from "../../../../../sim/protocol/baseline/mqtt/destination-topics.ts";
 import { World } from "../../../../../sim/world.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { FakeHost } from "../../../../support/fake-host.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
 import { ADDRESSED, context, DEFAULTS, Network } from "./support.ts";

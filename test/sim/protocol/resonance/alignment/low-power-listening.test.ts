@@ -1,8 +1,8 @@
 // The anchor exchange between duty-cycled radios.
 import { describe, expect, it } from "vitest";
 import type { Host, Protocol } from "../../../../../sim/host.ts";
-import { build } from "../../../../../src/run/build/build.ts";
 import { runProtocol } from "../../../../../src/run/phases/protocol-run.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
 
 const SCENARIO = `

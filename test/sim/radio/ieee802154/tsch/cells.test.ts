@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import { World } from "../../../../../sim/world.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../../../support/scenarios.ts";
 
 const SCENARIO = `title: TSCH cells

@@ -5,7 +5,7 @@ import { POWER_STATE } from "../../../../../sim/energy/ledger.ts";
 import { countCells, isActive } from "../../../../../sim/radio/ieee802154/modes/tsch/schedule.ts";
 import { UNUSED_CELL_US } from "../../../../../sim/radio/ieee802154/wake-up-charge.ts";
 import { World } from "../../../../../sim/world.ts";
-import { build } from "../../../../../src/run/build/build.ts";
+import { build } from "../../../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../../../support/scenarios.ts";
 
 const LINE = `title: A gateway, its neighbour, and a node behind that

@@ -6,8 +6,8 @@ import { checkCells } from "../../../src/platform/node/check-cells.ts";
 import { loadScenario, ScenarioError } from "../../../src/platform/node/load-scenario.ts";
 import { checkScenario } from "../../../src/platform/node/scenario-file.ts";
 import { SetupError } from "../../../src/run/base/setup-error.ts";
-import { build } from "../../../src/run/build/build.ts";
-import { checkMemory, estimateMemory, memoryWarnings } from "../../../src/run/build/memory.ts";
+import { build } from "../../../src/run/setup/build.ts";
+import { checkMemory, estimateMemory, memoryWarnings } from "../../../src/run/setup/memory.ts";
 
 const GB = 1e9;
 const text = `title: A year in which every sample is sent

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "vitest";
 import { nrf52840 } from "../../../models/board/nrf52-boards.ts";
 import { World } from "../../../sim/world.ts";
-import { describeAssumptions } from "../../../src/run/build/assumptions.ts";
-import { build } from "../../../src/run/build/build.ts";
 import { nodeEnergyByState } from "../../../src/run/energy/node-energy.ts";
+import { describeAssumptions } from "../../../src/run/setup/assumptions.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { parseBattery } from "../../../src/features/parse-amounts.ts";
 import { parseScenario } from "../../../src/loader/load.ts";
 import { readRange } from "../../../src/loader/sweep/range.ts";
-import { build } from "../../../src/run/build/build.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const TEXT = `title: Half a joule

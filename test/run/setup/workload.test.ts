@@ -6,7 +6,7 @@ import { buildingStage } from "../../../src/features/simulation/simulation.ts";
 import { planStudy } from "../../../src/features/sweep/study-plan.ts";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { checkScenario } from "../../../src/platform/node/scenario-file.ts";
-import { estimateWorkload } from "../../../src/run/build/workload.ts";
+import { estimateWorkload } from "../../../src/run/setup/workload.ts";
 
 const text = `title: Eight
 seed: s

@@ -3,8 +3,15 @@
 import type { Parameter, VariantCatalogue } from "../../models/base/parameters.ts";
 import { COMPARED_TITLES } from "./describe-compare.ts";
 
-/** A name without its case and separators. */
-export const fold = (name: string): string => name.toLowerCase().replace(/[ ._()-]/gu, "");
+/** The point of a decimal number. The points of `802.15.4` are separators. */
+const DECIMAL_POINT = /(?<=(?<![\d.])\d+)\.(?=\d+(?!\.?\d))/gu;
+
+/** A name without its case and separators. A decimal point becomes a comma, so that 5.5 is not 55. */
+export const fold = (name: string): string =>
+  name
+    .toLowerCase()
+    .replace(DECIMAL_POINT, ",")
+    .replace(/[ ._()-]/gu, "");
 
 /**
  * Returns the one name that a word stands for.

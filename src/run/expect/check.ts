@@ -53,7 +53,7 @@ export function evaluateExpectation(expected: Expectation, metrics: object, riva
 
 type RunsByName = { readonly [name: string]: { readonly metrics: object; readonly readsTruth?: boolean } };
 
-/** @param isJudged false if only the value is wanted, which a short run has too */
+/** @param isJudged false if only the value is wanted, which a short run has too, and which is infinite for "never" */
 function evaluateAbsolute(expected: Expectation, metrics: object, isJudged = true): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
   const nominal = metric.paths
@@ -71,7 +71,7 @@ function evaluateAbsolute(expected: Expectation, metrics: object, isJudged = tru
   const total = metric.among === undefined ? undefined : numberAt(metrics, metric.among);
   const hasNoTotal = total === null || total === 0 || (isShare && total === undefined);
   if (value === undefined || hasNoTotal) return { isMet: false, value: null, why: whyUnknown(metric, metrics, total) };
-  if (value === Number.POSITIVE_INFINITY && absenceOf(metric.paths[0]) === "never")
+  if (isJudged && value === Number.POSITIVE_INFINITY && absenceOf(metric.paths[0]) === "never")
     return { isMet: false, value: null, why: whyUnreached(metric, metrics) };
   const actual = isShare ? value / total! : value;
   // Compare in the metric's unit, to avoid rounding the value.

@@ -56,9 +56,9 @@ function formatValue({ value, why, limit: relative }: FoundValue, { limit, unit 
     number === null || !Number.isFinite(number)
       ? "without end"
       : `${formatNearLimit(number, near ?? Number.POSITIVE_INFINITY)}${unit && ` ${unit}`}`;
-  return relative === undefined
-    ? format(value, limit)
-    : `${format(value, relative)} against a limit of ${format(relative, value)}`;
+  if (relative === undefined) return format(value, limit);
+  const bound = Number.isFinite(relative) ? `a limit of ${format(relative, value)}` : "no finite limit";
+  return `${format(value, relative)} against ${bound}`;
 }
 
 /** Formats a value with enough digits to show which side of the limit it is on: 1.0003, not 1. */
@@ -111,6 +111,8 @@ function formatRelative(expectation: StudyExpectation, words: Pick<SettingNames,
     const { unit, perBase } = written === "%" || column.unit === "%" ? { unit: "points", perBase: 100 } : column;
     const format = (value: number): string => formatRange([value * perBase], offset * perBase).replace(/^-/u, "−");
     const other = `${factor === 1 ? "" : `${factor} × `}${titleOrKey(study, baseline!)}`;
+    if (!Number.isFinite(mean))
+      return `${mean < 0 ? other : name} has no finite value, and ${mean < 0 ? name : other} has one`;
     const range = interval ? `, 95 % CI ${format(interval.low)} to ${format(interval.high)}` : "";
     return `${name} − ${other}: ${`${format(mean)} ${isAbsoluteError(metric) ? written : unit}`.trim()}${range}, ${formatCountOf(n, "paired seed")}`;
   });

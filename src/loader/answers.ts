@@ -1,5 +1,6 @@
 /** The answers to a question, as settings and as lines to paste. */
 
+import { shortList } from "../../models/data/table/name-text.ts";
 import type { FreeSettings } from "../scenario/description.ts";
 import { splitPath } from "../scenario/overrides.ts";
 import { sectionOf, withValue } from "../scenario/shape.ts";
@@ -51,5 +52,27 @@ export function withLines(errors: readonly InvalidSetting[], own: FreeSettings):
     if (error.answers === undefined) return error;
     const others = errors.flatMap((other) => (other === error ? [] : (other.answers?.[0] ?? [])));
     return { ...error, hint: formatAnswers(error.answers, withAnswers(own, others)) };
+  });
+}
+
+/** Joins the questions that several rows have alike into the first of them, so that one line answers for all. */
+export function joinAlike(errors: readonly InvalidSetting[]): readonly InvalidSetting[] {
+  const groups = Map.groupBy(errors, (error) => {
+    const [section, row, ...setting] = error.path;
+    if (error.answers === undefined || section !== "protocols") return error;
+    const offers = error.answers.map(({ values, comment }) => [
+      comment,
+      values.map(([at, value]) => [at.filter((key) => key !== row), value]),
+    ]);
+    return JSON.stringify([setting, error.cause, offers]);
+  });
+  return Array.from(groups.values(), ([first, ...others]) => {
+    if (others.length === 0) return first;
+    const rows = shortList(others.map(({ path }) => String(path[1])));
+    const answers = first.answers!.map(({ values, comment }, i) => ({
+      values: [...values, ...others.flatMap((other) => other.answers![i].values)],
+      comment: `${comment}; this also answers for ${rows}`,
+    }));
+    return { ...first, answers };
   });
 }

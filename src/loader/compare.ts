@@ -9,32 +9,23 @@ import { isResonance, profileOf, sendsBy, usesNetworkServer } from "../scenario/
 import { isSettings, sectionOf } from "../scenario/shape.ts";
 import { kindOf } from "../scenario/short-forms.ts";
 import type { InvalidSetting, SettingPath } from "../scenario/value-error.ts";
-import type { WrittenDeadband } from "./rules/deadband-threshold.ts";
-import type { Site } from "./rules/site.ts";
+import type { Site } from "./site.ts";
 
 const NUMERIC_SENSORS = "numeric readings, one at a time";
 const OTHER_SENSORS = ["text", "quantities", "windows", "bearing"];
 const DEADBAND_PATH = ["compare", "deadband"];
 
-/** What `compare` adds to a scenario. */
-export interface Expansion {
-  /** All rows. Resonance's still lack their thresholds. */
-  readonly protocols: FreeSettings;
-  /** The same rows with only what the scenario writes. */
-  readonly written: FreeSettings;
-  /** The rows whose filter it sets. */
-  readonly filtered: readonly string[];
-  /** By row of Resonance, the deadband that its threshold must equal. */
-  readonly deadbands: ReadonlyMap<string, WrittenDeadband>;
-}
-
-/** Expands a scenario's `compare`, or returns its errors. Whatever the scenario writes takes precedence. */
-export function expandCompare(site: Site): Expansion | InvalidSetting[] {
-  const deadband = { value: sectionOf(site.root.compare).deadband as string | number, path: DEADBAND_PATH };
+/** Adds the rows of a scenario's `compare`. Whatever the scenario writes takes precedence. Resonance's rows get their thresholds later. */
+export function addComparedRows(site: Site): void {
+  const { draft } = site;
+  if (draft.root.compare === undefined) return;
+  const deadband = { value: sectionOf(draft.root.compare).deadband as string | number, path: DEADBAND_PATH };
+  const own = draft.root.protocols ?? {};
   const refusal = findRefusal(site, deadband.value);
-  if (refusal !== undefined) return [refusal];
-  const own = site.root.protocols ?? {};
-  if (!isSettings(own)) return [{ path: ["protocols"], about: "value", expected: "rows to change or add, by name" }];
+  if (refusal !== undefined || !isSettings(own)) {
+    site.refuse(refusal ?? { path: ["protocols"], about: "value", expected: "rows to change or add, by name" });
+    return;
+  }
   const names = COMPARED_ROWS.filter((name) => site.settings.compare!.only?.includes(name) ?? true);
   const usual = new Map([
     ...names.map((name) => [name, usualRow(name, deadband.value)] as const),
@@ -49,12 +40,11 @@ export function expandCompare(site: Site): Expansion | InvalidSetting[] {
   const filtered = kept.filter((name) => name !== "mqtt" && !hasFilter(own[name]));
   const ofResonance = filtered.filter((name) => isResonance(kindOf(name, rows[name])));
   const inOrder = (entries: FreeSettings) => ({ ...Object.fromEntries(names.map((name) => [name, {}])), ...entries });
-  return {
-    protocols: inOrder({ ...own, ...rows }),
-    written: inOrder(own),
-    filtered,
-    deadbands: new Map(ofResonance.map((name) => [name, deadband])),
-  };
+  site.set(["protocols"], inOrder({ ...own, ...rows }));
+  // The rows' names count as written, but their settings do not.
+  draft.written = { ...draft.written, protocols: inOrder(own) };
+  draft.compared = filtered;
+  for (const name of ofResonance) draft.deadbands.set(name, deadband);
 }
 
 /** The remedy for an error of a whole row that `compare` added, and that the file therefore lacks. */
@@ -124,7 +114,11 @@ function findRefusal(site: Site, deadband: string | number): InvalidSetting | un
   }
   const { server } = radioOf(site)!;
   const hasServerRows = site.settings.compare!.only?.some(usesNetworkServer) ?? true;
-  if (server !== undefined && hasServerRows && !server.isSelected(server.settingsFor(sectionOf(site.root.radio), true)))
+  if (
+    server !== undefined &&
+    hasServerRows &&
+    !server.isSelected(server.settingsFor(sectionOf(site.draft.root.radio), true))
+  )
     return refuse(
       "LoRa settings that LoRaWAN lacks",
       "one network for all rows",

@@ -74,6 +74,22 @@ function kindOf(written: unknown): unknown {
   return isSettings(written) ? (written as { readonly kind?: unknown }).kind : written;
 }
 
+/** By kind of sensor, what a filter's number means where the samples have no single unit. */
+const UNITLESS_VALUES: { readonly [sensor: string]: string } = {
+  quantities:
+    "a share of each quantity's range, such as 0.0125 for 0.5 °C of 40 °C, since the quantities have several units",
+  text: "a plain number, since texts have no unit",
+};
+
+/** Refuses each unit that the sensor's samples lack. A stored scenario keeps its meaning, which ignores the unit. */
+export function checkUnits(
+  { sensor, resolved }: DecodedScenario,
+  pathsWithUnit: readonly SettingPath[],
+): InvalidSetting[] {
+  const expected = resolved ? undefined : UNITLESS_VALUES[sensor.kind];
+  return expected === undefined ? [] : pathsWithUnit.map((path) => ({ path, about: "value", expected }));
+}
+
 /** Checks the consistency of individually valid settings. */
 export function checkSettings(decoded: DecodedScenario): InvalidSetting[] {
   return [

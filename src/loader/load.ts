@@ -10,7 +10,7 @@ import { CHANNEL_KEYS } from "../scenario/describe-channel.ts";
 import type { DecodedScenario, FreeSettings, MutableSettings } from "../scenario/description.ts";
 import { encodeScenario } from "../scenario/encode.ts";
 import { rebaseFiles } from "../scenario/file-references.ts";
-import { type RebaseFiles, resolveNetworkOverrides } from "../scenario/network-overrides.ts";
+import { type RebaseFiles, resolveNetworkOverrides, takeNetworkOverrides } from "../scenario/network-overrides.ts";
 import {
   findOverrideOf,
   findOverrideWithin,
@@ -19,7 +19,7 @@ import {
   readOverrides,
   staleKindHint,
 } from "../scenario/overrides.ts";
-import { resolveOwnDimensions } from "../scenario/own-dimensions.ts";
+import { resolveOwnDimensions, takeOwnDimensions } from "../scenario/own-dimensions.ts";
 import { MAXIMUM_PROBLEMS } from "../scenario/parse-yaml.ts";
 import {
   formatProblem,
@@ -33,22 +33,21 @@ import { deepFreeze, type Scenario, type Settings, type TopologySettings } from 
 import { isSettings, valueAt } from "../scenario/shape.ts";
 import { hasWindows } from "../scenario/short-forms.ts";
 import { nameModels, shortEncoderPath } from "../scenario/trained-encoders.ts";
-import { deriveQueues } from "../scenario/transmit-queue.ts";
 import { describeValue, type InvalidSetting, type SettingPath } from "../scenario/value-error.ts";
-import { withLines } from "./answers.ts";
+import { joinAlike, withLines } from "./answers.ts";
 import {
   checkEncoderDeadbands,
   checkSettings,
   checkStructure,
+  checkUnits,
   parseEpochMs,
   reportIncompatibleEncoders,
 } from "./cross-checks.ts";
-import { Draft, rewriteScenario, type SuppliedFacts } from "./passes.ts";
-import { lengthenPhaseDefaults } from "./phase-defaults.ts";
+import { draftScenario } from "./draft.ts";
+import type { ReadFile } from "./input-files.ts";
 import { definesNames, parseRespelt, respellOverride } from "./respell.ts";
-import { awaitsRoles, type Question, toRefusal } from "./rules/questions.ts";
-import { findSizesWithinFrames } from "./rules/vector-frames.ts";
 import { withPlaces } from "./setting-places.ts";
+import { type Question, toRefusal } from "./site.ts";
 import { applyOverrides } from "./variants.ts";
 import { YamlLocator } from "./yaml-locator.ts";
 
@@ -64,27 +63,25 @@ export interface LoadOptions {
   readonly set?: readonly string[];
   /** Replaces the scenario's seed. */
   readonly seed?: string;
+  /** Reads the logs and other files of the site, which the rules need. Only code that loads nothing may omit it. */
+  readonly read?: ReadFile | undefined;
   /** Default: the process's. */
   readonly workingDirectory?: string;
 }
 
 /** A scenario, or all its problems in source order. */
 export type LoadResult =
-  | {
-      readonly ok: true;
-      readonly scenario: Scenario;
-      /** Loads it again with what its input files tell, on which other defaults depend. */
-      readonly withFacts?: (supplied: SuppliedFacts) => LoadResult;
-      /** Present if derived values await the facts of a log, or questions the roles in a file of the site. */
-      readonly awaitsLog?: true;
-    }
+  | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
+
+/** The reader for a stored scenario, whose loading needs no file. */
+export const withoutFiles: ReadFile = () => ({ reason: "no input files were given" });
 
 /** YAML text, or plain data that the program made, which is not parsed and whose problems have no line. */
 type ScenarioInput = string | Uint8Array | { readonly data: object };
 
-/** Validates scenario text and fills in defaults. Reads no files and never throws. */
-export function parseScenario(input: ScenarioInput, options: LoadOptions): LoadResult {
+/** Validates scenario text and fills in defaults. It reads files only through `options.read`. */
+export function parseScenario(input: ScenarioInput, options: LoadOptions & { readonly read: ReadFile }): LoadResult {
   return new ScenarioLoader(input, options).load();
 }
 
@@ -94,7 +91,7 @@ export function parseScenario(input: ScenarioInput, options: LoadOptions): LoadR
  * @throws Error if it is invalid
  */
 export function builtInScenario(text: string, set: readonly string[] = []): Scenario {
-  const loaded = parseScenario(text, { file: "built-in.yaml", set: [...set, "resolved=true"] });
+  const loaded = parseScenario(text, { file: "built-in.yaml", read: withoutFiles, set: [...set, "resolved=true"] });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   return loaded.scenario;
 }
@@ -120,17 +117,7 @@ export class ScenarioLoader {
    * @param isInFile identifies overrides from the file itself, whose file names are relative to it
    */
   load(set: readonly string[] = [], seed = this.#options.seed, isInFile?: (text: string) => boolean): LoadResult {
-    const loaded = this.#load(set, seed, isInFile);
-    return loaded.ok ? { ...loaded, withFacts: (supplied) => this.#load(set, seed, isInFile, supplied) } : loaded;
-  }
-
-  #load(
-    set: readonly string[],
-    seed: string | undefined,
-    isInFile?: (text: string) => boolean,
-    supplied: SuppliedFacts = {},
-  ): LoadResult {
-    const { file } = this.#options;
+    const { file, read = withoutFiles } = this.#options;
     const { overrides: given, problems } = this.#overridesOf(set, seed, isInFile);
     if (!this.#parsed.ok) return failure([...this.#parsed.problems, ...problems]);
     const { text, sha256, locator } = this.#parsed;
@@ -144,28 +131,34 @@ export class ScenarioLoader {
     const own = this.#parsed.root;
     // Locating errors is slow, so their number is capped.
     const locate = (errors: readonly InvalidSetting[]): ScenarioProblem[] =>
-      withLines(errors.slice(0, MAXIMUM_PROBLEMS), own).map(({ answers, ...error }, rank) => ({
+      withLines(joinAlike(errors).slice(0, MAXIMUM_PROBLEMS), own).map(({ answers, ...error }, rank) => ({
         ...toProblem(error, root, { file, locator, overrides }),
         ...(answers && { question: { rank, answers } }),
       }));
-    const draft = new Draft(root, directoryOf, supplied);
-    const refused = rewriteScenario(draft);
-    const { written, filtered, derived, vectors, networkOverrides, ownDimensions, site } = draft;
+    const rebase: RebaseFiles = (part, writtenAt) =>
+      rebaseFiles(part, overrides, { workingDirectory, directory }, writtenAt);
+    const { draft, errors: refused } = draftScenario(root, directoryOf, { directory, rebase, read });
+    const { written, compared, derived, vectors } = draft;
     const [unasked, open] = [true, false].map((isSearched) =>
       draft.questions.filter((question) => (root.tune !== undefined && "untuned" in question) === isSearched),
     );
-    const askable =
-      (supplied.nodes ?? supplied.sensors) ? open : open.filter((question) => !awaitsRoles(site!, question));
-    const awaitsLog = (site !== undefined && site.facts === undefined) || askable.length < open.length;
-    const asked = askable.slice(0, MAXIMUM_PROBLEMS).map(toRefusal);
-    if (refused.length > 0) return failure([...problems, ...locate([...blocked, ...refused, ...asked])]);
+    const asked = open.map(toRefusal);
+    // A row's own network and size are valid only when merged with the decoded scenario.
+    const networkOverrides = takeNetworkOverrides(root);
+    const ownDimensions = takeOwnDimensions(root);
     const decoder = new SettingsDecoder();
     const decoded = decoder.decodeScenario(root);
+    if (refused.length > 0) {
+      // The rules have not filled in what the rows lack, but an unknown key is an error in any case.
+      const unknown = decoder.errors.filter(({ path, validKeys }) => path[0] === "protocols" && validKeys);
+      return failure([...problems, ...locate([...blocked, ...refused, ...unknown, ...asked])]);
+    }
     const invalid =
       decoder.errors.length > 0
         ? reportIncompatibleEncoders(root, decoder.errors)
-        : [...checkSettings(decoded), ...checkTitles(decoded)];
-    const isUnasked = (error: InvalidSetting) => !asked.some(({ path }) => path.join() === error.path.join());
+        : [...checkSettings(decoded), ...checkUnits(decoded, decoder.pathsWithUnit), ...checkTitles(decoded)];
+    const askedPaths = new Set(asked.map(({ path }) => path.join()));
+    const isUnasked = ({ path }: InvalidSetting): boolean => !askedPaths.has(path.join());
     const errors = [
       ...blocked,
       ...checkStructure(root),
@@ -176,8 +169,6 @@ export class ScenarioLoader {
     const all = problems.concat(locate(errors));
     if (all.length > 0) return failure(all);
 
-    const rebase: RebaseFiles = (part, writtenAt) =>
-      rebaseFiles(part, overrides, { workingDirectory, directory }, writtenAt);
     rebase(decoded);
     nameModels(decoded, hasWindows(root));
     const unsized = resolveOwnDimensions(ownDimensions, decoded);
@@ -202,7 +193,7 @@ export class ScenarioLoader {
       settings,
       sensorUnit,
       ...(percentDifference && { percentDifference }),
-      ...(filtered && { compared: filtered }),
+      ...(compared && { compared }),
       derived,
       ...(vectors && { vectors }),
       sweep,
@@ -212,13 +203,7 @@ export class ScenarioLoader {
     };
     const unmerged = resolveNetworkOverrides(networkOverrides, scenario, rebase).slice(0, MAXIMUM_PROBLEMS);
     if (unmerged.length > 0) return failure(unmerged.map(locateWritten));
-    const sizesWithinFrames = findSizesWithinFrames(scenario);
-    if (sizesWithinFrames.size > 0 && supplied.sizesWithinFrames === undefined)
-      return this.#load(set, seed, isInFile, { ...supplied, sizesWithinFrames });
-    if (site !== undefined)
-      resolveNetworkOverrides(deriveQueues(scenario, networkOverrides, derived), scenario, rebase);
-    lengthenPhaseDefaults(root, scenario);
-    return { ok: true, scenario: deepFreeze(scenario), ...(awaitsLog && { awaitsLog }) };
+    return { ok: true, scenario: deepFreeze(scenario) };
   }
 
   /** Like {@link load} without overrides. No setting depends on the seed, so further seeds are not validated again. */
@@ -228,8 +213,7 @@ export class ScenarioLoader {
     // A user's module may have changed by the next call.
     if (loaded.ok && findCustomKindUses(loaded.scenario.settings, { withGuests: true }).length === 0)
       this.#anySeed = loaded.scenario;
-    // Its callers load resolved scenarios, which have the roles of their files already.
-    return loaded.ok ? { ok: true, scenario: loaded.scenario } : loaded;
+    return loaded;
   }
 
   /** Returns overrides with their names in the one spelling. */

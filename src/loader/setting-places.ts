@@ -3,14 +3,13 @@
 import type { Parameter, Parameters, VariantCatalogue } from "../../models/base/parameters.ts";
 import { joinList } from "../../models/base/text-format.ts";
 import { type FreeSettings, scenarioDescription } from "../scenario/description.ts";
-import { findProtocol } from "../scenario/protocol-profile.ts";
-import { sectionOf, valueAt } from "../scenario/shape.ts";
-import { expandShortForm } from "../scenario/short-forms.ts";
+import { findProtocol, profileOf } from "../scenario/protocol-profile.ts";
+import { isSettings, sectionOf, valueAt } from "../scenario/shape.ts";
+import { expandShortForm, kindOf } from "../scenario/short-forms.ts";
 import { fold, formsOf } from "../scenario/spelling.ts";
 import { repeatSetting } from "../scenario/sweep/describe-sweep.ts";
 import { declaresFilter } from "../scenario/tune/tuning.ts";
 import type { InvalidSetting, SettingPath } from "../scenario/value-error.ts";
-import { rowsOf } from "./rules/site.ts";
 
 /** More places, or more valid keys beside a hint, would hide the remedy. Our choices. */
 const MAX_PLACES = 6;
@@ -24,11 +23,15 @@ const isFilter = (key: string, parameter: Parameter): boolean =>
 
 /** The paths of the rows' own settings that pass a test. */
 function listRowSettings(root: FreeSettings, isWanted: (key: string, parameter: Parameter) => boolean): string[] {
-  return rowsOf({ protocols: expandShortForm(["protocols"], root.protocols) }).flatMap(({ name, parameters }) =>
-    Object.entries(parameters).flatMap(([key, parameter]) =>
+  const protocols = expandShortForm(["protocols"], root.protocols);
+  return Object.entries(isSettings(protocols) ? protocols : {}).flatMap(([name, entry]) => {
+    const kind = kindOf(name, entry);
+    // A user's module may mean anything by its own names.
+    const parameters = profileOf(kind).isUserCode ? {} : findProtocol(kind)!.parameters;
+    return Object.entries(parameters).flatMap(([key, parameter]) =>
       isWanted(key, parameter) ? `protocols.${name}.${key}` : [],
-    ),
-  );
+    );
+  });
 }
 
 /** The paths of the rows' filters that have this name. */

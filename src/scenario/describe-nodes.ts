@@ -1,10 +1,14 @@
 /** The `nodes` section: number, hardware, power supply, groups and placement. */
 
 import { choice, integer, quantity, setting, variant } from "../../models/base/parameters.ts";
+import { US_PER_S } from "../../models/base/units.ts";
 import { partCatalogue } from "../../models/part/catalogue.ts";
 import { builtInCatalogues } from "./built-in-catalogues.ts";
 import { catalogueNames } from "./catalogues.ts";
 import { trafficKinds } from "./describe-traffic.ts";
+
+/** The default of `nodes.bootSpread`. */
+export const USUAL_BOOT_SPREAD_US = 10 * US_PER_S;
 
 const NODE_LIST = {
   type: "list",
@@ -211,7 +215,7 @@ export const nodesSetting = setting({
     groups: groupsSetting,
     bootSpread: quantity("time", {
       doc: "Nodes boot at times uniform in [0, this); gateways, and nodes that relay for leaves, at 0.",
-      default: "10 s",
+      default: `${USUAL_BOOT_SPREAD_US / US_PER_S} s`,
       source: "own definition: synchronised starts would be an artefact",
     }),
     samplingPhase: choice(["random", "aligned"], {

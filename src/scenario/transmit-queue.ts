@@ -1,4 +1,4 @@
-/** Lengthens the IEEE 802.15.4 queue of each row whose packets have many fragments. Only the loaded scenario has each row's radio and framing. */
+/** The length of the IEEE 802.15.4 queue that a row needs, whose packets may have many fragments. */
 
 import { US_PER_S } from "../../models/base/units.ts";
 import { MINI_LM } from "../../models/encoder/sentence/transformer-cost.ts";
@@ -8,39 +8,19 @@ import { IPV6_HEADER_BYTES, UDP_HEADER_BYTES } from "../../sim/net/sixlowpan/iph
 import type { MessageSite } from "../../sim/protocol/framework/protocol-profile.ts";
 import { findRadio } from "../../sim/radio/medium-factory.ts";
 import type { FreeSettings } from "./description.ts";
-import { isNetworkOverride } from "./network-overrides.ts";
 import { findProtocol } from "./protocol-profile.ts";
-import type { DerivedSetting, Settings } from "./resolved.ts";
+import type { Settings } from "./resolved.ts";
 import { sectionOf } from "./shape.ts";
 
 type QueueSettings = { readonly queue: number; readonly mtu?: number };
 
-/**
- * Derives `radio.queue` for the rows that need more than the default, unless it is written.
- * @param overrides by row, its own network settings
- * @returns those of the rows that get a queue
- */
-export function deriveQueues(
-  { settings, written }: { readonly settings: Settings; readonly written: FreeSettings },
-  overrides: ReadonlyMap<string, FreeSettings>,
-  derived: DerivedSetting[],
-): ReadonlyMap<string, FreeSettings> {
-  const changed = new Map<string, FreeSettings>();
-  for (const [name, { kind }] of Object.entries(settings.protocols)) {
-    const own = sectionOf(overrides.get(name)?.radio);
-    if ((own.queue ?? sectionOf(written.radio).queue) !== undefined || !isNetworkOverride(kind, "radio")) continue;
-    const queue = neededQueueFrames(settings, name);
-    if (queue === undefined) continue;
-    changed.set(name, { radio: { ...own, queue } });
-    const reason = `room for ${QUEUED_PACKETS} of its longest packets, of ${queue / QUEUED_PACKETS} frames each`;
-    derived.push({ path: `protocols.${name}.radio.queue`, value: queue, reason });
-  }
-  return changed;
-}
+type QueueSite = Pick<Settings, "radio" | "security" | "epochMs" | "nodes"> & Partial<Pick<Settings, "encoder">>;
 
 /** The queue that a row's longest packets need; `undefined` if the scenario's common one holds them. */
-export function neededQueueFrames(settings: Settings, name: string): number | undefined {
-  const entry: FreeSettings & { readonly kind: string } = settings.protocols[name];
+export function neededQueueFrames(
+  settings: QueueSite,
+  entry: FreeSettings & { readonly kind: string },
+): number | undefined {
   const model = findRadio(settings.radio.kind);
   if (model?.hasShortQueue !== true) return undefined;
   const [common, radio] = [settings.radio, entry.radio ?? settings.radio] as QueueSettings[];
@@ -54,15 +34,15 @@ export function neededQueueFrames(settings: Settings, name: string): number | un
   return frames > common.queue ? frames : undefined;
 }
 
-function sourcesOf(settings: Settings): readonly FreeSettings[] {
+function sourcesOf(settings: QueueSite): readonly FreeSettings[] {
   return [settings, ...(settings.nodes.groups ?? [])] as readonly object[] as readonly FreeSettings[];
 }
 
-function trafficSizesBytes(settings: Settings): readonly number[] {
+function trafficSizesBytes(settings: QueueSite): readonly number[] {
   return sourcesOf(settings).map(({ traffic }) => Number(sectionOf(traffic).size ?? 0));
 }
 
-function describeMessageSite(settings: Settings, entry: FreeSettings): MessageSite {
+function describeMessageSite(settings: QueueSite, entry: FreeSettings): MessageSite {
   const sensors = sourcesOf(settings)
     .map(({ sensor }) => sectionOf(sensor))
     .filter(({ kind = "none" }) => kind !== "none");

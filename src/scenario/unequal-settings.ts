@@ -19,7 +19,11 @@ const PLAIN_FILTER = { scope: "own", smoothing: 0 };
 /** A queue that only follows from a protocol's packets is no difference beside the setting that lengthens them. */
 function withCommonQueue(settings: Settings, name: string): FreeSettings {
   const { radio, ...rest }: FreeSettings = settings.protocols[name];
-  if (!isSettings(radio) || radio.queue === undefined || radio.queue !== neededQueueFrames(settings, name))
+  if (
+    !isSettings(radio) ||
+    radio.queue === undefined ||
+    radio.queue !== neededQueueFrames(settings, settings.protocols[name])
+  )
     return settings.protocols[name];
   return { ...rest, radio: { ...radio, queue: (settings.radio as FreeSettings).queue } };
 }

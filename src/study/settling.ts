@@ -4,6 +4,9 @@ import { type Diagnostic, diagnose } from "../../models/base/diagnostics/diagnos
 import { formatShare } from "../../models/base/number-format.ts";
 import { meanOf } from "../../models/base/sums.ts";
 import { US_PER_S } from "../../models/base/units.ts";
+import { readGoals } from "../run/expect/goals.ts";
+import { operandsOf } from "../run/metrics/metric-columns.ts";
+import { describeMetric } from "../run/metrics/registry.ts";
 import { summarizeSample } from "../run/statistics/confidence-sequence.ts";
 import { studentInterval } from "../run/statistics/paired-comparison.ts";
 import { quantityText } from "../scenario/quantity.ts";
@@ -29,7 +32,8 @@ export function driftDiagnostics(
   { arms, verdict }: Pick<Study, "arms" | "verdict">,
   ofRuns = (_arm: Arm): readonly Diagnostic[] => [],
 ): { arm: Arm; diagnostic: Diagnostic }[] {
-  const isAboutEnergy = [verdict?.by, ...(verdict?.require ?? [])].some((text) => /energy/iu.test(text ?? ""));
+  const sought = readGoals({ verdict }).soughtMetrics.flatMap(operandsOf);
+  const isAboutEnergy = verdict?.by === "energy" || sought.some((path) => describeMetric(path).unit === "J");
   const tests = arms.map(listTests);
   const alpha = ALPHA / tests.flat().length;
   return arms.flatMap((arm, i) => {

@@ -3,7 +3,6 @@ import { expect, it } from "vitest";
 import { stringify } from "yaml";
 import { ScenarioLoader } from "../../src/loader/load.ts";
 import { scenarios } from "../scenario/arbitrary.ts";
-import { loadedData } from "../scenario/loaded-data.ts";
 import { derivedScenarioOf } from "../support/scenarios.ts";
 
 it("a further seed gives the same scenario, or the same problems, as loading the file again", async () => {
@@ -12,7 +11,7 @@ it("a further seed gives the same scenario, or the same problems, as loading the
     // Jobs, which load further seeds, carry resolved scenarios.
     const { readable } = derivedScenarioOf(stringify(scenario));
     const loader = new ScenarioLoader(stringify(readable), { file: "any.yaml" });
-    for (const seed of all) expect(loadedData(loader.loadSeed(seed))).toEqual(loadedData(loader.load([], seed)));
+    for (const seed of all) expect(loader.loadSeed(seed)).toEqual(loader.load([], seed));
   });
   await fc.assert(property, { numRuns: 20 });
 });

@@ -5,7 +5,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ScenarioLoader } from "../../src/loader/load.ts";
 import { scenarios } from "../scenario/arbitrary.ts";
-import { loadedData } from "../scenario/loaded-data.ts";
+import { readAnyLog } from "../scenario/support.ts";
 import { hasKind } from "../support/kinds.ts";
 
 /** Assorted overrides: valid, invalid, short forms, whole groups, files and conflicting units. */
@@ -60,9 +60,7 @@ describe("a reused ScenarioLoader", () => {
           new ScenarioLoader(text, { file, set: [...set, ...more] }).load([], seed),
         );
         for (let round = 0; round < 2; round++) {
-          expect(requests.map(([more, seed]) => loadedData(reused.load(more, seed)))).toStrictEqual(
-            fresh.map(loadedData),
-          );
+          expect(requests.map(([more, seed]) => reused.load(more, seed))).toStrictEqual(fresh);
         }
       }),
       { numRuns: 15 },
@@ -71,7 +69,7 @@ describe("a reused ScenarioLoader", () => {
 
   it.runIf(hasKind("csv"))("does not leak overrides between loads", () => {
     const text = "{title: a, topology: ring, sensor: {kind: csv, file: a.csv}, protocols: {send-all: }}";
-    const reused = new ScenarioLoader(text, { file: "scenarios/a.yaml", workingDirectory: "/work" });
+    const reused = new ScenarioLoader(text, { file: "scenarios/a.yaml", workingDirectory: "/work", read: readAnyLog });
     const fileOf = (set: readonly string[]) => {
       const result = reused.load(set);
       return result.ok && result.scenario.readable.sensor;

@@ -1,4 +1,5 @@
 // Spellings with one meaning: names in any case and with any separators, bare values, and a swept filter's name.
+
 import { globSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
@@ -15,6 +16,7 @@ import { parseYaml } from "../../src/scenario/parse-yaml.ts";
 import { matchKind } from "../../src/scenario/spelling.ts";
 import { computeCacheKeys } from "../../src/study/store/cache-keys.ts";
 import { problemAt, problemsIn } from "../scenario/support.ts";
+import { hasKind } from "../support/kinds.ts";
 import { assertProperty, reach } from "../support/properties.ts";
 import { runDerived } from "../support/scenarios.ts";
 
@@ -219,3 +221,35 @@ describe("a swept layout", () => {
     ]);
   });
 });
+
+it.each([
+  ["radio={ kind: wifi, sleep: deep, rate: VALUE }", "5.5 mbit/s", ["55 Mbit/s", "1.1 Mbit/s"]],
+  ["nodes.accelerator={ kind: slim-llama, clock: VALUE }", "25mhz", ["2.5 MHz", "20.0 MHz"]],
+  ["radio={ kind: VALUE, listening: lpl }", "IEEE 802.15.4", ["IEEE 80215.4"]],
+])("a number in a name must match exactly: %s", (setting, same, others) => {
+  const loads = (value) =>
+    parseScenario(
+      { data: SITE },
+      { file: "site.yaml", set: ["protocols=[mqtt]", "nodes.board=null", setting.replace("VALUE", value)] },
+    ).ok;
+  expect([same, ...others].map(loads)).toEqual([true, ...others.map(() => false)]);
+});
+
+it.runIf(hasKind("quantities"))(
+  "a filter of several quantities takes no unit, unless its scenario is a stored one",
+  () => {
+    const quantities = "[{ name: a, unit: °C, range: [0, 40] }, { name: b, range: [30, 100] }]";
+    const problemsWith = (delta, ...more) => {
+      const set = [
+        `sensor={ kind: quantities, quantities: ${quantities}, machine: {} }`,
+        `protocols={ mqtt: { delta: ${delta} } }`,
+      ];
+      const site = { duration: "1 h", topology: "line" };
+      return problemsIn(parseScenario({ data: site }, { file: "site.yaml", set: [...set, ...more] })).map(
+        ({ path }) => path,
+      );
+    };
+    for (const delta of ["0.5 °C", "10 %"]) expect(problemsWith(delta)).toEqual(["protocols.mqtt.delta"]);
+    expect([problemsWith(0.0125), problemsWith("0.5 °C", "resolved=true")]).toEqual([[], []]);
+  },
+);

@@ -326,11 +326,26 @@ describe("a log's columns", () => {
   const logSite = (columns = "") =>
     siteWith("duration:", "nodes: { placement: line }", `sensor: { kind: csv, file: log.csv${columns} }`);
 
+  const twoValues = {
+    files: {
+      "log.csv": ["time,bed,temperature,humidity", ...rows.map((row, i) => `${row},${50 + (i % 7)}`)].join("\n"),
+    },
+  };
+
   it("are asked for together", () => {
-    const options = optionsFor("time,bed,temperature");
-    expect(pathsOf(logSite(), options)).toEqual(["sensor.node", "sensor.timestamp", "sensor.value"]);
-    const { sensor } = parse(refusalOf(logSite(), options).completed);
-    expect(sensor).toMatchObject({ timestamp: "time", value: "temperature", node: "bed" });
+    expect(pathsOf(logSite(), twoValues)).toEqual(["sensor.node", "sensor.value"]);
+    const { sensor } = parse(refusalOf(logSite(), twoValues).completed);
+    expect(sensor).toMatchObject({ value: "temperature", node: "bed" });
+  });
+
+  it("are derived where only one column suits", () => {
+    const read = createFileReader(optionsFor("time,bed,temperature").files);
+    const text = stringify(logSite(", node: bed"));
+    const { scenario } = openScenario({ file: "site.yaml", text, set: [], seed: undefined }, read);
+    expect(scenario.derived.slice(0, 2)).toMatchObject([
+      { path: "sensor.timestamp", value: "time" },
+      { path: "sensor.value", value: "temperature" },
+    ]);
   });
 
   it.each(["bed", "node"])("include an evident one of nodes, headed %s, which none declines", (heading) => {
@@ -340,13 +355,17 @@ describe("a log's columns", () => {
   });
 
   it("are offered without a refused key only if a line has its value under the right one", () => {
-    const { problems } = refusalOf(logSite(", column: temperature, colour: red"), optionsFor("time,bed,temperature"));
+    const { problems } = refusalOf(logSite(", column: temperature, colour: red"), twoValues);
     const keys = problems.flatMap(answersIn).map(({ sensor }) => ["column" in sensor, "colour" in sensor].join());
     expect(new Set(keys)).toEqual(new Set(["false,true"]));
   });
 
   it("come together with the unit of bare times", () => {
-    const files = { "log.csv": ["time,temp", ...rows.map((row, i) => `${60 * i},${row.split(",")[2]}`)].join("\n") };
+    const files = {
+      "log.csv": ["time,temp,humidity", ...rows.map((row, i) => `${60 * i},${row.split(",")[2]},${50 + (i % 7)}`)].join(
+        "\n",
+      ),
+    };
     expect(pathsOf(logSite(), { files })).toEqual(["sensor.timestamp", "sensor.value"]);
   });
 
@@ -355,4 +374,23 @@ describe("a log's columns", () => {
     const read = createFileReader(optionsFor("timestamp,bed,value").files);
     expect(openScenario({ file: "site.yaml", text, set: [], seed: undefined }, read).ok).toBe(true);
   });
+});
+
+it("asks the equal questions of many rows once, with one line that answers them all", () => {
+  const rows = Array.from({ length: 30 }, (_, i) => [`row-${i}`, { kind: i % 2 ? "resonance" : "deadband" }]);
+  const site = { ...siteWith(), protocols: Object.fromEntries(rows) };
+  const { problems, completed } = refusalOf(site);
+  expect(problems.map(({ path }) => path)).toEqual(["protocols.row-0.delta", "protocols.row-1.threshold"]);
+  expect(pathsOf(parse(completed))).toEqual([]);
+});
+
+it("reports no error that only follows from an open question", () => {
+  const site = siteWith("nodes: { count: 4 }", "radio:", "channel:", "sweep: { radio.retries: [0, 3] }");
+  const { problems, completed } = refusalOf(site, { use: "sweep" });
+  expect(problems.map(({ path }) => path).toSorted()).toEqual([
+    "channel.environment",
+    "nodes.placement",
+    "radio.listening",
+  ]);
+  expect(completed).toBeDefined();
 });

@@ -123,7 +123,12 @@ export function scenarios(): fc.Arbitrary<Scenario> {
   });
   return fc
     .record({ described: members(settings as Parameters), place: fc.oneof(onGraph(), inField()), protocols })
-    .map(({ described, place, protocols }) => withAnswers(makeValid({ ...described, protocols }, place)));
+    .map(({ described, place, protocols }) => withAnswers(withoutLogs(makeValid({ ...described, protocols }, place))));
+}
+
+/** The rules would read a log of numbers, and the generated names are those of no files. So such a scenario is taken as it is stated. */
+function withoutLogs(scenario: Scenario): Scenario {
+  return /"kind":"(csv|quantities)"/.test(JSON.stringify(scenario)) ? { ...scenario, resolved: true } : scenario;
 }
 
 type Scenario = { [key: string]: unknown };

@@ -8,7 +8,7 @@ import { collectFiles } from "../../src/scenario/file-references.ts";
 import { readOverrides, staleKindHint } from "../../src/scenario/overrides.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 import { hasKind } from "../support/kinds.ts";
-import { type ProblemDetails, problemAt, problemsIn } from "./support.ts";
+import { type ProblemDetails, problemAt, problemsIn, readAnyLog } from "./support.ts";
 
 const FILE = `title: A trace
 nodes: { count: 2 }
@@ -20,7 +20,7 @@ protocols: { send-all: , deadband: { delta: 5 } }
 const WORKING_DIRECTORY = resolve("/home/someone");
 
 function load(set: readonly string[], seed?: string) {
-  const options = { file: "scenarios/trace.yaml", set, workingDirectory: WORKING_DIRECTORY };
+  const options = { file: "scenarios/trace.yaml", set, workingDirectory: WORKING_DIRECTORY, read: readAnyLog };
   return parseScenario(FILE, seed === undefined ? options : { ...options, seed });
 }
 

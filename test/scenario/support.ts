@@ -39,3 +39,9 @@ export function withAnswers(settings: object): object {
   const problems = problemsIn(parseScenario({ data: settings }, { file: "test.yaml" }));
   return Object.assign({}, settings, ...problems.map((problem) => answersIn(problem)[0]));
 }
+
+/** A reader that finds the same short log under any name. */
+export const readAnyLog = () => ({
+  text: "timestamp,value\n2026-01-01 00:00,1\n2026-01-01 00:01,5\n2026-01-01 00:02,3\n",
+  sha256: "any log",
+});

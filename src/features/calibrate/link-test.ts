@@ -4,7 +4,7 @@ import type { Address, Host } from "../../../sim/host.ts";
 import { BaseNode } from "../../../sim/protocol/framework/base-node.ts";
 import { createMedium, findRadio } from "../../../sim/radio/medium-factory.ts";
 import { World } from "../../../sim/world.ts";
-import { parseScenario } from "../../loader/load.ts";
+import { parseScenario, withoutFiles } from "../../loader/load.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { InputError } from "../../run/input-error.ts";
 import { buildWorld } from "../../run/setup/world.ts";
@@ -57,7 +57,7 @@ export function buildTestWorld(
     sensor: { kind: "vibration", every: "1 h" },
     protocols: { mqtt: null },
   };
-  const loaded = parseScenario(JSON.stringify(scenario), { file: "calibration", set });
+  const loaded = parseScenario(JSON.stringify(scenario), { file: "calibration", set, read: withoutFiles });
   if (!loaded.ok) throw new InputError(...loaded.problems.map(formatProblem));
   const table = linkTable(links);
   const text = (path: string) =>

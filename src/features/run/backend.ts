@@ -1,10 +1,11 @@
 /** `--backend`: selects the back end of every neural encoder in a scenario, as `--set` does for one. */
+
 import type { Backend } from "../../../models/encoder/text-encoder.ts";
 import { type LoadResult, parseScenario } from "../../loader/load.ts";
 import { sampleCells } from "../../loader/sweep/cells.ts";
 import { loadSweep } from "../../loader/sweep/load-sweep.ts";
 import type { Request } from "../../platform/node/command.ts";
-import { readScenario } from "../../platform/node/scenario-file.ts";
+import { inputReader, readScenario } from "../../platform/node/scenario-file.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { noNeuralEncoderError } from "../../run/input-error.ts";
 import { formatSettingPath } from "../../scenario/problem.ts";
@@ -18,7 +19,7 @@ type Source = Pick<Request, "file" | "set">;
 const SCENARIO_LOADERS = {
   file: ({ file, set }: Source): readonly Scenario[] => {
     const read = readScenario(file);
-    return read.ok ? valid(parseScenario(read.bytes, { file, set })) : [];
+    return read.ok ? valid(parseScenario(read.bytes, { file, set, read: inputReader() })) : [];
   },
   /** Also a result folder or a checkpoint. */
   run: ({ file, set }: Source): readonly Scenario[] => {
@@ -28,7 +29,7 @@ const SCENARIO_LOADERS = {
   /** One scenario for each swept value. */
   sweep: ({ file, set }: Source): readonly Scenario[] => {
     const read = readScenario(file);
-    const study = read.ok ? loadSweep(read.bytes, { file, set }) : read;
+    const study = read.ok ? loadSweep(read.bytes, { file, set, read: inputReader() }) : read;
     if (!study.ok) return [];
     return [...sampleCells(study.axes, study.except)].flatMap(({ parameters }) => valid(study.scenario(parameters)));
   },

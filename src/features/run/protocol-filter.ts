@@ -2,8 +2,8 @@
 
 import { parseScenario } from "../../loader/load.ts";
 import type { Request } from "../../platform/node/command.ts";
-import { openLoaded, readScenario } from "../../platform/node/scenario-file.ts";
-import { selectionOverrides, selectProtocols } from "../../study/protocol-selection.ts";
+import { inputReader, readScenario } from "../../platform/node/scenario-file.ts";
+import { applyOnly, selectionOverrides } from "../../study/protocol-selection.ts";
 
 /**
  * Returns the restricted request. An invalid scenario is left for the run to report.
@@ -13,10 +13,9 @@ export function restrictProtocols(request: Request, names: readonly string[]): R
   const read = readScenario(request.file);
   if (!read.ok) return request;
   const { file, set, seed } = request;
-  const parsed = parseScenario(read.bytes, { file, set, ...(seed !== undefined && { seed }) });
-  const loaded = parsed.ok && parsed.awaitsLog ? openLoaded(parsed, request) : parsed;
+  const loaded = parseScenario(read.bytes, { file, set, read: inputReader(), ...(seed !== undefined && { seed }) });
   if (!loaded.ok) return request;
-  const selected = selectProtocols(loaded.scenario, names);
+  const selected = applyOnly(loaded.scenario, names);
   const overrides = selectionOverrides(selected, file);
   return { ...request, set: [...set, ...overrides], selection: overrides[0] };
 }

@@ -2,10 +2,10 @@
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { EncodeTexts, TextNetwork } from "../../../models/encoder/text-network.ts";
+import type { OpenedFile } from "../../loader/input-files.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { openOrRefuse } from "../../platform/node/load-scenario.ts";
 import {
-  type OpenedFile,
   type OpenedScenario,
   openScenario,
   openScenarioText,

@@ -7,7 +7,7 @@ import { sampleCells } from "../../loader/sweep/cells.ts";
 import { loadSweep } from "../../loader/sweep/load-sweep.ts";
 import { formatCommand, type Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
-import { readScenario } from "../../platform/node/scenario-file.ts";
+import { inputReader, readScenario } from "../../platform/node/scenario-file.ts";
 import { InputError } from "../../run/input-error.ts";
 import { distilledEncoders, trainedEncoders } from "../../scenario/trained-encoders.ts";
 import { selectInSweep } from "../../study/protocol-selection.ts";
@@ -46,8 +46,8 @@ function loadSimulated({ request: { file, text, set, only }, command }: ModelNee
   const read = text === undefined ? readScenario(file) : ({ ok: true, bytes: text } as const);
   // Most scenarios need not be parsed twice.
   if (!read.ok || ![read.bytes, ...set].some((source) => /\b(model|table|distilled)\b/.test(String(source)))) return [];
-  if (command === "run") return [parseScenario(read.bytes, { file, set })];
-  const whole = loadSweep(read.bytes, { file, set });
+  if (command === "run") return [parseScenario(read.bytes, { file, set, read: inputReader() })];
+  const whole = loadSweep(read.bytes, { file, set, read: inputReader() });
   if (!whole.ok) return [];
   const sweep = selectInSweep(whole, only);
   return [...sampleCells(sweep.axes, sweep.except)].map(({ parameters }) => sweep.scenario(parameters));

@@ -14,11 +14,12 @@ import { windowStarts } from "../../../models/encoder/table/window-vectors.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { createAnswer } from "../../../reports/answer/answer.ts";
 import { FORMULA, quoteCsvCell } from "../../../reports/csv.ts";
+import type { ReadFile } from "../../loader/input-files.ts";
 import { parseScenario } from "../../loader/load.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
 import { checkFile, writeFile } from "../../platform/node/output/single-file.ts";
-import { openLoaded, type ReadFile, readInputFile, readScenario } from "../../platform/node/scenario-file.ts";
+import { inputReader, openLoaded, readScenario } from "../../platform/node/scenario-file.ts";
 import { InputError } from "../../run/input-error.ts";
 import { buildSensor } from "../../run/site/sensor.ts";
 import { collectFiles } from "../../scenario/file-references.ts";
@@ -57,12 +58,15 @@ export async function writeModelInputs(request: Request, file: string, abort?: A
 /** The encoders' files need not exist yet. */
 function openSensor(request: Request): Sensor {
   const source = readScenario(request.file);
-  const loaded = source.ok ? parseScenario(source.bytes, { file: request.file, set: request.set }) : source;
+  const readOnce = inputReader();
+  const loaded = source.ok
+    ? parseScenario(source.bytes, { file: request.file, set: request.set, read: readOnce })
+    : source;
   if (!loaded.ok) throw new ScenarioError(loaded.problems);
   const files = collectFiles(loaded.scenario.settings, resolve(dirname(request.file)));
   const skipped = files.filter(({ path }) => path.includes("encoder")).map(({ absolute }) => absolute);
   const read: ReadFile = (file, ...rest) =>
-    skipped.includes(file) ? { text: "", sha256: "" } : readInputFile(file, ...rest);
+    skipped.includes(file) ? { text: "", sha256: "" } : readOnce(file, ...rest);
   const { scenario, text } = requireOpened(openLoaded(loaded, request, read));
   return withSetupErrors(request, scenario, () => buildSensor(scenario.settings.sensor, text));
 }

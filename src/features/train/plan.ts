@@ -1,4 +1,5 @@
 /** Finds the models that a scenario and its sweep need, and checks them all before any is trained. */
+
 import { dirname, resolve } from "node:path";
 import { distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../models/base/setting-error.ts";
@@ -20,20 +21,14 @@ import {
 } from "../../../models/encoder/trained/settings.ts";
 import { noWindowsError } from "../../../models/encoder/trained/trained.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
-import type { LoadResult } from "../../loader/load.ts";
+import type { ReadFile } from "../../loader/input-files.ts";
 import { sampleCells } from "../../loader/sweep/cells.ts";
 import { loadSweep } from "../../loader/sweep/load-sweep.ts";
 import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { displayPath } from "../../platform/node/display-path.ts";
 import { requireOpened, ScenarioError, withSetupErrors } from "../../platform/node/load-scenario.ts";
-import {
-  type OpenedScenario,
-  openLoaded,
-  type ReadFile,
-  readInputFile,
-  readScenario,
-} from "../../platform/node/scenario-file.ts";
+import { inputReader, type OpenedScenario, openLoaded, readScenario } from "../../platform/node/scenario-file.ts";
 import { withSetupErrors as atSetting } from "../../run/base/setup-error.ts";
 import { buildSensor } from "../../run/site/sensor.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
@@ -57,7 +52,7 @@ export interface ModelPlan {
 export function planModels(request: Request, scenarios: readonly Scenario[], isWanted: (file: string) => boolean) {
   const plans = new Map<string, ModelPlan>();
   const sensors = new Map<string, Sensor>();
-  const files = new Map<string, ReturnType<ReadFile>>();
+  const readOnce = inputReader();
   for (const scenario of scenarios) {
     const encoders = trainedEncoders(scenario.settings).map((encoder) => ({
       ...encoder,
@@ -67,7 +62,7 @@ export function planModels(request: Request, scenarios: readonly Scenario[], isW
     if (wanted.length === 0) continue;
     const read: ReadFile = (file, guest) => {
       if (encoders.some((encoder) => encoder.file === file)) return { text: "", sha256: "" };
-      return files.get(file) ?? files.set(file, readInputFile(file, guest)).get(file)!;
+      return readOnce(file, guest);
     };
     for (const { file } of wanted) checkModelPath(file);
     const key = JSON.stringify(scenario.settings.sensor);
@@ -91,23 +86,13 @@ export function planModels(request: Request, scenarios: readonly Scenario[], isW
 export function loadScenarios(request: Request): readonly Scenario[] {
   const { file, text, set } = request;
   const read = text === undefined ? readScenario(file) : ({ ok: true, bytes: text } as const);
-  const sweep = read.ok ? loadSweep(read.bytes, { file, set }) : read;
+  const sweep = read.ok ? loadSweep(read.bytes, { file, set, read: inputReader() }) : read;
   if (!sweep.ok) throw new ScenarioError(sweep.problems);
   const cells = [...sampleCells(sweep.axes, sweep.except)].map(({ parameters }) => sweep.scenario(parameters));
   // Values listed in --set replace the file's, whose model must then stay as it is.
   const asWritten = singleValueOverrides(set).length === set.length ? [sweep.scenario({})] : [];
   // A scenario may be complete only with its swept values.
-  const sweepsSensor = cells.some((cell) => asWritten.some((written) => sensorText(cell) !== sensorText(written)));
-  const complete = asWritten.filter((loaded) => !sweepsSensor || !isAsked(loaded, request));
-  return [...complete, ...cells].flatMap((loaded) => (loaded.ok ? [loaded.scenario] : []));
-}
-
-const sensorText = (loaded: LoadResult): string => JSON.stringify(loaded.ok && loaded.scenario.settings.sensor);
-
-/** The questions about recordings come up only once their files are opened. */
-function isAsked(loaded: LoadResult, request: Request): boolean {
-  const opened = openLoaded(loaded, request);
-  return !opened.ok && opened.problems.some(({ question }) => question !== undefined);
+  return [...asWritten, ...cells].flatMap((loaded) => (loaded.ok ? [loaded.scenario] : []));
 }
 
 function sensorOf({ scenario, text }: OpenedScenario): Sensor {

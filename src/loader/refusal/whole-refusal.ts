@@ -108,8 +108,8 @@ class RefusalSearch {
     let findings: readonly Finding[];
     do {
       findings = this.#findingsOf(this.#trial);
-      for (const finding of findings) if (!isQuestion(finding)) this.#report(finding.problem);
     } while (this.#checksLeft > 0 && this.#advance(findings));
+    for (const finding of findings) if (!isQuestion(finding)) this.#report(finding.problem);
     const isOnlyAsked = findings.length === 0 && this.#errors.size === 0 && this.#steps.length > 0;
     if (isOnlyAsked) for (const { problem } of this.#findingsOf(this.#trial, true)) this.#report(problem);
     // Questions beyond the last check keep the loader's lines.
@@ -124,10 +124,11 @@ class RefusalSearch {
     return { problems, ...(isComplete && { completed: this.#completedText() }) };
   }
 
-  /** A swept value hides no question of the other cells, and its list must keep its order while it takes answers. */
+  /** Questions come first, since an error may only follow from one that is open. */
   #advance(findings: readonly Finding[]): boolean {
+    // A swept value hides no question of the other cells, and its list must keep its order while it takes answers.
     const unswept = findings.filter(({ keys }) => keys[0] !== "sweep");
-    return this.#setErrorsAside(unswept) || this.#answerNext(findings) || this.#setErrorsAside(findings);
+    return this.#answerNext(findings) || this.#setErrorsAside(unswept) || this.#setErrorsAside(findings);
   }
 
   /** Checks a trial, and locates its problems in the file as it was typed. */
@@ -178,8 +179,10 @@ class RefusalSearch {
   /** @returns whether the trial has changed */
   #setErrorsAside(findings: readonly Finding[]): boolean {
     const before = this.#trial;
+    const errors = findings.filter((each) => !isQuestion(each));
+    for (const { problem } of errors) this.#report(problem);
     // From the end, so that the earlier entries of a list keep their places.
-    for (const finding of findings.filter((each) => !isQuestion(each)).toReversed()) {
+    for (const finding of errors.toReversed()) {
       const { trial = this.#trial, path } = setAside(this.#trial, finding) ?? {};
       this.#trial = trial;
       if (path !== undefined) this.#removed.push(path);

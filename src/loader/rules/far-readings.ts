@@ -1,18 +1,14 @@
-/** The question whether the far readings of a scenario's logs are faults or events. */
+/** Asks whether the far readings of a scenario's logs are faults or events. */
 
 import { FAR_READING_ANSWERS } from "../../../models/sensor/far-readings.ts";
-import type { Site } from "./site.ts";
+import { answer, type Site } from "../site.ts";
 
-export function askFarReadings({ sensors, facts = [] }: Site) {
-  // The facts are those of the sensors, in their order.
-  return sensors.flatMap(({ path: sensorPath, sensor }, at) => {
-    const text = facts[at]?.farReadingsQuestion;
-    if (text === undefined || sensor.farReadings !== undefined) return [];
-    const path = [...sensorPath, "farReadings"];
-    const answers = Object.entries(FAR_READING_ANSWERS).map(([value, comment]) => ({
-      values: [[path, value] as const],
-      comment,
-    }));
-    return { path, text, answers };
-  });
+export function askFarReadings(site: Site): void {
+  for (const sensor of site.sensors) {
+    const text = sensor.facts?.farReadingsQuestion;
+    const path = [...sensor.path, "farReadings"];
+    if (text === undefined || !site.isOpen(path)) continue;
+    const answers = Object.entries(FAR_READING_ANSWERS).map(([value, comment]) => answer(path, value, comment));
+    site.ask({ path, text, answers });
+  }
 }

@@ -1,9 +1,10 @@
 /** Which nodes a scenario's faults can stop, as far as its file tells. */
 
+import { defaultGatewayNames } from "../../run/site/gateways.ts";
+import { testAlarmsOf } from "../../scenario/alarms.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { isSettings, sectionOf } from "../../scenario/shape.ts";
-import type { Site } from "./site.ts";
-import { hasTestAlarms } from "./test-alarms.ts";
+import type { Site } from "../site.ts";
 
 type Faults = readonly { readonly kind?: unknown; readonly who?: unknown; readonly from?: unknown }[] | undefined;
 
@@ -12,7 +13,7 @@ const CUTTING_KINDS: readonly unknown[] = ["down", "added", "jammed", "partition
 
 /** Whether a fault can stop a gateway while another one remains. */
 export function stopsSpareGateway(site: Site, faults: Faults = site.settings.faults): boolean {
-  return site.settings.nodes.gateways! > 1 && stoppedBy(faults).some((who) => mayNameGateway(site, who));
+  return site.settings.nodes.gateways > 1 && stoppedBy(faults).some((who) => mayNameGateway(site, who));
 }
 
 /** Whether a fault can keep messages from a gateway while another one remains. */
@@ -20,7 +21,7 @@ export function cutsOffSpareGateway(site: Site): boolean {
   const faults: Faults = site.settings.faults ?? [];
   const cuts = faults.filter(({ kind = "down" }) => CUTTING_KINDS.includes(kind));
   const ends = cuts.flatMap(({ who, from }) => [who, from]);
-  return site.settings.nodes.gateways! > 1 && ends.some((who) => mayNameGateway(site, who));
+  return site.settings.nodes.gateways > 1 && ends.some((who) => mayNameGateway(site, who));
 }
 
 /** Whether a fault can stop a node through which others reach a gateway. */
@@ -43,7 +44,7 @@ export function conditionFaults(site: Site): Faults {
   const { also = {} } = site.settings.verdict ?? {};
   if (also !== "usual")
     return Object.values(also).flatMap(({ faults }) => (Array.isArray(faults) ? faults.filter(isSettings) : []));
-  return [{ who: "main-relay" }, ...(hasTestAlarms(site) ? [{ who: "gateways" }] : [])];
+  return [{ who: "main-relay" }, ...(testAlarmsOf(site.settings.audience) ? [{ who: "gateways" }] : [])];
 }
 
 function stoppedBy(faults: Faults = []): readonly unknown[] {
@@ -58,5 +59,5 @@ function mayNameGateway(site: Site, who: unknown): boolean {
 function isGatewayName({ settings: { topology, nodes } }: Site, name: unknown): boolean {
   const sources: readonly FreeSettings[] = [topology, nodes.placement].map(sectionOf);
   const named = sources.map(({ gatewayNodes }) => gatewayNodes).find(Array.isArray);
-  return named?.includes(name) ?? /^gateway(-\d+)?$/u.test(String(name));
+  return (named ?? defaultGatewayNames(nodes.gateways)).some((own) => own === name);
 }

@@ -17,6 +17,7 @@ import { isSettings } from "../../scenario/shape.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { derivedParameters, formatAssignment } from "../../scenario/sweep/format-value.ts";
 import { expandSeeds, MAXIMUM_SEEDS, readRepeat } from "../../scenario/sweep/seeds.ts";
+import type { ReadFile } from "../input-files.ts";
 import { type LoadOptions, type LoadResult, ScenarioLoader } from "../load.ts";
 import { readTune, type TuneContext, type TuneDefinition } from "../tune/read-tune.ts";
 import { type Cell, cellOverrides, firstCell, sampleCells, withChanges } from "./cells.ts";
@@ -61,7 +62,7 @@ const PROTOCOLS_PER_CELL = 20;
  */
 export function loadSweep(
   input: string | Uint8Array,
-  options: LoadSweepOptions,
+  options: LoadSweepOptions & { readonly read: ReadFile },
   onValue?: (done: number) => void,
 ): LoadedSweepResult {
   let values = 0;

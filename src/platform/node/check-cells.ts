@@ -1,5 +1,6 @@
 /** Finds the invalid cells of a sweep without simulating: loads each, and sets up its network and protocols. */
-import { BoundedCache } from "../../../models/base/bounded-cache.ts";
+
+import type { ReadFile } from "../../loader/input-files.ts";
 import { type Cell, countCells, firstCell, firstCells, sampleCells, withChanges } from "../../loader/sweep/cells.ts";
 import { toChanges, writtenConditions } from "../../loader/sweep/check-conditions.ts";
 import { type LoadedSweep, type LoadSweepOptions, loadSweep } from "../../loader/sweep/load-sweep.ts";
@@ -13,7 +14,7 @@ import type { Count } from "../../study/progress.ts";
 import { selectInSweep, selectProtocols } from "../../study/protocol-selection.ts";
 import type { Request } from "./command.ts";
 import { machineMemoryBytes } from "./machine-memory.ts";
-import { openLoaded, type ReadFile, readInputFile, setupProblem } from "./scenario-file.ts";
+import { inputReader, openLoaded, setupProblem } from "./scenario-file.ts";
 import type { Within } from "./time-limit.ts";
 
 /** The check ends after this many cells, or nodes in all cells. Our choice: some seconds of work. */
@@ -27,8 +28,6 @@ const NODES_PER_PROTOCOL = 100;
 const SEEDS_TRIED = 3;
 /** Further problems seldom have another cause. */
 const MAX_PROBLEMS = 10;
-/** Input files kept for the next cells. */
-const MAX_CACHED_FILES = 16;
 
 /** A sweep to check. */
 export interface CellCheckOptions extends LoadSweepOptions {
@@ -65,9 +64,10 @@ export function checkCells(
   { text, only, ...options }: CellCheckOptions,
   onProgress?: (progress: Count) => void,
 ): CellCheck {
-  const whole = loadSweep(text, options);
+  const read = inputReader();
+  const whole = loadSweep(text, { ...options, read });
   if (!whole.ok) return { problems: whole.problems, checked: 0, needs: [] };
-  return checkLoadedCells(selectInSweep(whole, only), options, (work) => work(), onProgress);
+  return checkLoadedCells(selectInSweep(whole, only), { ...options, read }, (work) => work(), onProgress);
 }
 
 /**
@@ -76,13 +76,11 @@ export function checkCells(
  */
 export function checkLoadedCells(
   sweep: LoadedSweep,
-  { maxNodes = MAX_NODES, ...options }: Omit<CellCheckOptions, "text" | "only">,
+  { maxNodes = MAX_NODES, read = inputReader(), ...options }: Omit<CellCheckOptions, "text" | "only">,
   within: Within,
   onProgress?: (progress: Count) => void,
 ): CellCheck {
   const request = { file: options.file, seed: options.seed, set: singleValueOverrides(options.set ?? []) };
-  const files = new BoundedCache<ReturnType<ReadFile>>(MAX_CACHED_FILES);
-  const read: ReadFile = (path, guest) => files.get(`${guest} ${path}`, () => readInputFile(path, guest));
   const protocolAxes = assignAxes(sweep.axes, sweep.except);
   /** The cell in which each protocol's settings are checked. */
   const checkedIn = new Map<string, number>();

@@ -3,6 +3,7 @@
 import { join, sep } from "node:path";
 import { BoundedCache } from "../../../models/base/bounded-cache.ts";
 import { problemText } from "../../../models/base/setting-error.ts";
+import type { ReadFile } from "../../loader/input-files.ts";
 import { ScenarioLoader } from "../../loader/load.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { type CustomKindUse, findCustomKindUses } from "../../scenario/custom-modules.ts";
@@ -11,7 +12,7 @@ import type { InputHashes, JobArm, JobBase } from "../../study/job.ts";
 import { contentKey } from "../../study/store/cache-keys.ts";
 import type { Request } from "./command.ts";
 import { replacePath } from "./display-path.ts";
-import { type OpenedScenario, openLoaded, openScenario, type ReadFile, setupProblem } from "./scenario-file.ts";
+import { type OpenedScenario, openLoaded, openScenario, setupProblem } from "./scenario-file.ts";
 
 /** A scenario as its author wrote it, with overrides. */
 export interface WrittenSource {

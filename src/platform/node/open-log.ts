@@ -4,10 +4,16 @@ import { readFileSync, statSync } from "node:fs";
 import { type LogText, toLogText } from "../../../models/data/table/sample.ts";
 import { importers } from "../../addons/assembled.ts";
 import { LogError } from "../../input/log/log-error.ts";
+import { packedKind } from "../../input/packed-signatures.ts";
 import { decodeText } from "./file-text.ts";
-import { missingImporterReason } from "./input-formats.ts";
 import { systemReason } from "./system-reason.ts";
 import { chunkedFileText, LONGEST_TEXT } from "./text-file.ts";
+
+/** Why this build cannot read a file that begins with these bytes; `undefined` if it can. */
+export function missingImporterReason(bytes: Uint8Array): string | undefined {
+  const kind = importers === undefined ? packedKind(bytes) : undefined;
+  return kind && `it is a ${kind} file, which needs the add-on importers; convert it to plain text`;
+}
 
 /**
  * Opens a log.

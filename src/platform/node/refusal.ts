@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { networkRunner } from "../../addons/assembled.ts";
+import type { ReadFile } from "../../loader/input-files.ts";
 import { parseScenario } from "../../loader/load.ts";
 import { type CheckText, findWholeRefusal, type Refusal } from "../../loader/refusal/whole-refusal.ts";
 import { firstCell } from "../../loader/sweep/cells.ts";
@@ -10,7 +11,7 @@ import { singleValueOverrides } from "../../loader/sweep/set-options.ts";
 import { build } from "../../run/setup/build.ts";
 import type { ScenarioProblem } from "../../scenario/problem.ts";
 import type { Request } from "./command.ts";
-import { type OpenResult, openLoaded, type ReadFile, setupProblem, withFragment } from "./scenario-file.ts";
+import { inputReader, type OpenResult, openLoaded, setupProblem, withFragment } from "./scenario-file.ts";
 import { tryRead } from "./try-read.ts";
 
 /** A refusal loads its sweep many times, and should not wait for a large network. Our choices. */
@@ -26,7 +27,7 @@ export function completeRefusal(
   request: Request,
   problems: readonly ScenarioProblem[],
   use: "run" | "sweep",
-  read?: ReadFile,
+  read: ReadFile = inputReader(),
 ): Refusal {
   const input = request.text ?? tryRead(() => readFileSync(request.file));
   const check: CheckText = (text, set, setsUp) => {
@@ -45,16 +46,12 @@ export function completeRefusal(
 
 function findProblems(
   request: Request & { readonly text: string },
-  {
-    use,
-    setsUp,
-    read,
-  }: { readonly use: "run" | "sweep"; readonly setsUp: boolean; readonly read: ReadFile | undefined },
+  { use, setsUp, read }: { readonly use: "run" | "sweep"; readonly setsUp: boolean; readonly read: ReadFile },
 ): readonly ScenarioProblem[] {
   const { file, set, seed } = request;
   const inlined = withFragment(Buffer.from(request.text), file);
   if (!inlined.ok) return inlined.problems;
-  const options = { file, set, ...(seed !== undefined && { seed }) };
+  const options = { file, set, read, ...(seed !== undefined && { seed }) };
   const base = { file, seed, set: singleValueOverrides(set) };
   const problemsOf = (opened: OpenResult): readonly ScenarioProblem[] => {
     if (!opened.ok) return opened.problems;

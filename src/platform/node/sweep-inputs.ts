@@ -5,6 +5,7 @@
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { maskSettings } from "../../../models/encoder/text-masks.ts";
 import { isModulePath } from "../../../sim/protocol/custom/custom-kind.ts";
+import { fileTexts, type OpenedFile, type ReadFile } from "../../loader/input-files.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/site/file-texts.ts";
@@ -16,14 +17,7 @@ import type { InputHashes } from "../../study/job.ts";
 import { contentKey } from "../../study/store/cache-keys.ts";
 import type { PlannedCell, SweepStore } from "../../study/store/sweep-store.ts";
 import { ScenarioError } from "./load-scenario.ts";
-import {
-  fileTexts,
-  type OpenedFile,
-  type OpenedScenario,
-  type ReadFile,
-  readInputFile,
-  setupProblem,
-} from "./scenario-file.ts";
+import { type OpenedScenario, readInputFile, setupProblem } from "./scenario-file.ts";
 
 /** Key in the store's metadata. */
 const FILES_KEY = "files";

@@ -1,6 +1,3 @@
-/** Why an input file is unreadable or, for a guest, cannot run. */
-export type ReadFailure = { readonly reason: string; readonly expected?: string; readonly hint?: string };
-
 /**
  * The operating system's message for a failed file operation: "no such file or directory".
  * @param subject what to close if another program may be the cause; by default, the error's file

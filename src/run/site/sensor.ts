@@ -7,16 +7,16 @@ import { withSetupErrors } from "../base/setup-error.ts";
 import type { FileTexts } from "./file-texts.ts";
 
 /**
- * One-entry cache, by the JSON of the settings and the content of the files: parsing a long log takes longer than simulating a protocol on
- * it, and models cache their results by signal.
+ * The last sensor at each path of a scenario, with the JSON of its settings and the content of its files: parsing a long log takes longer than
+ * simulating a protocol on it, and models cache their results by signal.
  */
-let cached: { readonly settings: string; readonly contents: Contents; readonly sensor: Sensor } | undefined;
+const cache = new Map<string, { readonly settings: string; readonly contents: Contents; readonly sensor: Sensor }>();
 
 /** Each file's text, or its hash if it is too long for a string; `undefined` if that is not known. */
 type Contents = Map<string, string | undefined>;
 
 /**
- * Builds the sensor, or reuses the last one.
+ * Builds the sensor, or reuses the last one at its path.
  * @param at the path of its settings
  * @throws SetupError for invalid settings or files
  */
@@ -37,17 +37,18 @@ export function buildSensor(
     if (pieces !== undefined) contents.set(path, pieces.sha256);
     return pieces;
   };
+  const cached = cache.get(at.join());
   if (cached?.settings === key) {
     const { contents: before, sensor } = cached;
     for (const path of before.keys()) long(path) ?? read(path);
     if ([...before].every(([path, content]) => content !== undefined && contents.get(path) === content)) {
-      cached = { settings: key, contents, sensor }; // release the older texts, so that no log is in memory twice
+      cache.set(at.join(), { settings: key, contents, sensor }); // release the older texts, so that no log is in memory twice
       return sensor;
     }
   }
   const sensor = withSetupErrors(at, () =>
     builtInCatalogues.sensors[settings.kind].build(settings as never, { text: read, long }),
   );
-  if (contents.size > 0 || sensor.signal !== undefined) cached = { settings: key, contents, sensor };
+  if (contents.size > 0 || sensor.signal !== undefined) cache.set(at.join(), { settings: key, contents, sensor });
   return sensor;
 }

@@ -9,6 +9,7 @@ import { shortList } from "../../../models/data/table/name-text.ts";
 import { readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { file, readTopologyNodeNames } from "../../../models/topology/file-topology.ts";
 import { largestComponent } from "../../../models/topology/graph.ts";
+import type { GraphSettings } from "../../scenario/description.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { PartitionError, SetupError, withSetupErrors } from "../base/setup-error.ts";
 import { defaultGatewayNames, placeGateways } from "./gateways.ts";
@@ -61,11 +62,11 @@ interface SiteHeaders {
  * Reads the headers of the topology's and the placement's files.
  * @throws SetupError if a file is unusable
  */
-export function readSiteHeaders({ nodes, topology }: Settings, text: (path: string) => string): SiteHeaders {
-  const read = (
-    source: Settings["topology"] | Settings["nodes"]["placement"],
-    part: "links" | "positions",
-  ): MeshHeader =>
+export function readSiteHeaders(
+  { nodes, topology }: Pick<Settings, "nodes"> & { readonly topology?: GraphSettings | undefined },
+  text: (path: string) => string,
+): SiteHeaders {
+  const read = (source: GraphSettings | Settings["nodes"]["placement"], part: "links" | "positions"): MeshHeader =>
     source?.kind !== "file"
       ? {}
       : (parseMeshHeader(text(source.path)) ??

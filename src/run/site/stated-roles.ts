@@ -19,7 +19,7 @@ export interface StatedRoles {
 }
 
 /** Joins the roles in the headers of a site's files. */
-export function statedRoles(headers: readonly MeshHeader[], { radio }: Settings): StatedRoles {
+export function statedRoles(headers: readonly MeshHeader[], { radio }: Pick<Settings, "radio">): StatedRoles {
   const hasChildren = findRadio(radio.kind)?.hasChildren === true;
   const under = (...keys: readonly ("mains" | "routers" | "relays" | "leaves")[]) => [
     ...new Set(headers.flatMap((header) => keys.flatMap((key) => header[key] ?? []))),

@@ -1,9 +1,11 @@
 // The values that follow from the rest of a scenario. Tests apply overrides to SITE, as `--set` does.
+
 import { afterAll, describe, expect, it } from "vitest";
 import { stringify } from "yaml";
 import { parseScenario } from "../../../src/loader/load.ts";
 import { checkFind, loadSweep } from "../../../src/loader/sweep/load-sweep.ts";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { valueAt } from "../../../src/scenario/shape.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { hasKind } from "../../support/kinds.ts";
@@ -165,4 +167,24 @@ it("a remedy that lengthens the run also states a derived warm-up, which would g
   const remedy = Array.from(hint.matchAll(/(duration|warmup): (\S+ \w+)/gu), ([, key, value]) => `${key}=${value}`);
   expect(problemsOf(remedy)).toEqual([]);
   expect(problemsOf(remedy.slice(0, 1))).toHaveLength(1);
+});
+
+describe("nodes that boot late", () => {
+  const late = ["nodes.bootSpread=20 min", WITHOUT_MQTT];
+
+  it.each([
+    ["4 h", "90 min"],
+    ["30 min", "25 min"],
+    ["10 min", "5 min"],
+  ])("give a run of %s a warm-up of %s", (duration, warmup) =>
+    expect(derivedIn(derivedScenarioOf(SITE, [...late, `duration=${duration}`]), "warmup")).toBe(warmup),
+  );
+
+  it("are counted in a warning only if they are off when the measured time begins", () => {
+    const countsOf = (...set) =>
+      build(derivedScenarioOf(SITE, [...set, "duration=30 min"]), () => "").diagnostics.flatMap(({ code, values }) =>
+        code === "late-boots" ? values.nodes : [],
+      );
+    expect([countsOf(...late), countsOf(...late, "warmup=0 s"), countsOf("warmup=0 s")]).toEqual([[], [4], []]);
+  });
 });

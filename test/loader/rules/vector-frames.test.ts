@@ -3,7 +3,7 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { loadScenario, run } from "../../../src/index.ts";
-import { dimensionsFor } from "../../../src/loader/rules/deadband-threshold.ts";
+import { dimensionsFor } from "../../../src/loader/deadband-threshold.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { splitByNetwork } from "../../../src/scenario/network-overrides.ts";
 import { assertProperty, checkProperty, reach } from "../../support/properties.ts";

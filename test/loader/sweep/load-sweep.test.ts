@@ -8,7 +8,6 @@ import { cellOverrides, firstCells } from "../../../src/loader/sweep/cells.ts";
 import { type LoadSweepOptions, loadSweep } from "../../../src/loader/sweep/load-sweep.ts";
 import { readSweep } from "../../../src/loader/sweep/read-sweep.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { loadedData } from "../../scenario/loaded-data.ts";
 import { type ProblemDetails, problemAt, problemsIn } from "../../scenario/support.ts";
 import { hasKind } from "../../support/kinds.ts";
 
@@ -117,8 +116,8 @@ describe("a sweep", () => {
     for (const { parameters } of enumerateCells(axes, except)) {
       for (const seed of seeds) {
         const overrides = ["radio.txPower=4 dBm", ...cellOverrides(parameters)];
-        expect(loadedData(scenario(parameters, seed))).toStrictEqual(
-          loadedData(parseScenario(HALL, { file: "hall.yaml", set: overrides, seed })),
+        expect(scenario(parameters, seed)).toStrictEqual(
+          parseScenario(HALL, { file: "hall.yaml", set: overrides, seed }),
         );
       }
     }

@@ -1,4 +1,5 @@
 /** `resonance init`: drafts a scenario for a log file or for labelled recordings, and checks that it loads. */
+
 import { existsSync } from "node:fs";
 import { dirname, join, parse, resolve } from "node:path";
 import { diagnosticLines } from "../../../../models/base/diagnostics/diagnostic.ts";
@@ -9,6 +10,7 @@ import { canTrainOn } from "../../../features/train/index.ts";
 import { LogError } from "../../../input/log/log-error.ts";
 import { parseScenario } from "../../../loader/load.ts";
 import { openLog } from "../../../platform/node/open-log.ts";
+import { inputReader } from "../../../platform/node/scenario-file.ts";
 import { InputError } from "../../../run/input-error.ts";
 import { formatProblem } from "../../../scenario/problem.ts";
 import { OpenQuestionsError, type RecordingHints } from "../../importers/api.ts";
@@ -132,7 +134,7 @@ function newModelName(out: string | undefined): string {
 }
 
 function checkDraft(text: string, out: string | undefined): void {
-  const loaded = parseScenario(text, { file: out ?? UNNAMED_FILE });
+  const loaded = parseScenario(text, { file: out ?? UNNAMED_FILE, read: inputReader() });
   if (!loaded.ok)
     throw new OptionError(["No scenario could be generated:", ...loaded.problems.map(formatProblem)].join("\n"));
 }

@@ -4,7 +4,7 @@ import { count } from "../../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { boardCatalogue } from "../../../../models/board/catalogue.ts";
 import { formatMessageSummary } from "../../../features/log-summary/index.ts";
-import { MESSAGE_GRACE_US } from "../../../loader/rules/derive.ts";
+import { MESSAGE_GRACE_US } from "../../../loader/rules/grace.ts";
 import { type DetectedTextLog, formatAlarmPrompt, inspectTextLog, textLogNotes } from "../../importers/api.ts";
 import { boundMinilmLoad } from "./minilm-load.ts";
 import {

@@ -1,12 +1,8 @@
 /** What Resonance's filter makes of a threshold. Its encoder is derived from the scenario, and rounds each reading to a level. */
 
+import type { ReadFile } from "../../../loader/input-files.ts";
 import type { Request } from "../../../platform/node/command.ts";
-import {
-  type OpenedScenario,
-  openScenarioText,
-  type ReadFile,
-  readInputFile,
-} from "../../../platform/node/scenario-file.ts";
+import { type OpenedScenario, openScenarioText, readInputFile } from "../../../platform/node/scenario-file.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ReadingFilter } from "./thresholds.ts";
 

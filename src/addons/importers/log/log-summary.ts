@@ -9,7 +9,7 @@ import { shortList } from "../../../../models/data/table/name-text.ts";
 import { timestampText } from "../../../../models/data/table/timestamp.ts";
 import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
-import { findGaps, findValueRange, traceWarnings } from "../../recordings/models/api.ts";
+import { findGaps, findValueRange, type SummarisedLog, traceWarnings } from "../../recordings/models/api.ts";
 import type { DetectedLog } from "./read-readings.ts";
 
 export interface LogReading {
@@ -59,7 +59,10 @@ export function diagnoseRows({ fileName, rows, recordings }: DetectedLog): Diagn
   return traceWarnings({ fileName, rows, recordings, gaps, traces: [], noun: "reading" });
 }
 
-export function summarizeLog(detected: DetectedLog, diagnostics: readonly Diagnostic[] = []): LogSummary {
+export function summarizeLog(
+  detected: Omit<DetectedLog, "rows"> & SummarisedLog,
+  diagnostics: readonly Diagnostic[] = [],
+): LogSummary {
   const { columns, format, rows, recordings, unit, fileName } = detected;
   const { first, last, min, max } = findBounds(detected);
   const { otherValues } = detected;
@@ -79,7 +82,7 @@ export function summarizeLog(detected: DetectedLog, diagnostics: readonly Diagno
 }
 
 /** The first and last reading (ties broken by line number) and the value range. */
-function findBounds({ rows: { nodeNames }, recordings: { nodes, originUs } }: DetectedLog) {
+function findBounds({ rows: { nodeNames }, recordings: { nodes, originUs } }: SummarisedLog) {
   const readingsAt = (index: number) =>
     nodes.map(({ timesUs, values, lines }, at) => {
       const us = timesUs.at(index)!;

@@ -6,7 +6,14 @@ import { baseName } from "../../../../models/data/table/name-text.ts";
 import type { LogText } from "../../../../models/data/table/sample.ts";
 import { LogError } from "../../../input/log/log-error.ts";
 import type { Importers, SensorSettings } from "../../addon.ts";
-import { type CsvSettings, hasKind, readRows, type TableFormat, toRecordings } from "../../recordings/models/api.ts";
+import {
+  type CsvSettings,
+  handOverLog,
+  hasKind,
+  readRows,
+  type TableFormat,
+  toRecordings,
+} from "../../recordings/models/api.ts";
 import { detectLog, detectTextLog } from "./detect-log.ts";
 import { detectSignal } from "./detect-signal.ts";
 import { findLogTable, layoutFormat } from "./log-table.ts";
@@ -107,7 +114,9 @@ function forbidsDefault(error: SettingError): error is OpenQuestionsError {
 /** Gives no format if it is unknown but every cell can be parsed on its own. */
 function detectFormat({ file, timestamp, value, node }: CsvSettings, log: LogText): DetectedSettings {
   try {
-    return toSettings(detectLog(log, baseName(file), { timestamp, value, node: node ?? null, metric: null }));
+    const detected = detectLog(log, baseName(file), { timestamp, value, node: node ?? null, metric: null });
+    handOverLog(detected.format, detected);
+    return toSettings(detected);
   } catch (error) {
     if (!(error instanceof SettingError)) throw error;
     if (forbidsDefault(error)) throw toSettingError(error);

@@ -18,7 +18,8 @@ export {
 export type { StateColumn } from "./recording/state-column.ts";
 export { TextCollector } from "./recording/text-log.ts";
 export { findValueRange, type ValueRange } from "./recording/value-range.ts";
-export { readCsvLog } from "./sensor/csv/csv-log.ts";
+export { handOverLog, readCsvLog, type SummarisedLog } from "./sensor/csv/csv-log.ts";
+export type { CsvSensor } from "./sensor/csv/csv-sensor.ts";
 export { csvParameters } from "./sensor/csv/csv-sensor.ts";
 export { findGaps, traceWarnings } from "./sensor/csv/csv-warnings.ts";
 export { logSensor } from "./sensor/csv/log-sensor.ts";

@@ -5,7 +5,7 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { Script } from "node:vm";
 import { type Plugin, type RolldownError, rolldown } from "rolldown";
-import type { ReadFailure } from "../system-reason.ts";
+import type { ReadFailure } from "../../../loader/input-files.ts";
 import { tryRead } from "../try-read.ts";
 import { SIMULATED_MODULES, shareModule } from "./program/bundle-format.ts";
 import { storeProgram } from "./stored-program.ts";

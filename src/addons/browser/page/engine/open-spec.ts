@@ -1,6 +1,8 @@
 /** Validates a page's run spec with the command line's scenario reader. */
 
 import { resolve } from "node:path";
+import type { ReadFile } from "../../../../loader/input-files.ts";
+import { rememberFiles } from "../../../../loader/input-files.ts";
 import { parseScenario, ScenarioLoader } from "../../../../loader/load.ts";
 import { respellText } from "../../../../loader/respell.ts";
 import { rewriteYaml } from "../../../../loader/rewrite-yaml.ts";
@@ -11,7 +13,6 @@ import {
   type OpenedScenario,
   openLoaded,
   problemLines,
-  type ReadFile,
   readContent,
   setupProblem,
 } from "../../../../platform/node/scenario-file.ts";
@@ -35,8 +36,8 @@ export interface OpenedSpec {
 export function openRunSpec(spec: RunSpec): OpenedSpec {
   const request = toScenarioRequest(spec);
   const { file, set, seed } = request;
-  const loaded = parseScenario(spec.scenario, { file, set, ...(seed !== undefined && { seed }) });
-  const read = createFileReader(spec.files);
+  const read = rememberFiles(createFileReader(spec.files));
+  const loaded = parseScenario(spec.scenario, { file, set, read, ...(seed !== undefined && { seed }) });
   const opened = openLoaded(loaded, request, read);
   if (opened.ok) return { opened, request };
   const { problems, completed } = completeRefusal({ ...request, text: spec.scenario }, opened.problems, "run", read);

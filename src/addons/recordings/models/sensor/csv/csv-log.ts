@@ -16,6 +16,26 @@ export interface CsvLog {
   readonly far: FarRows | undefined;
 }
 
+/** A log without the columns of its rows, which its recordings have in another order. */
+export interface SummarisedLog {
+  readonly rows: Pick<Rows, "nodeNames" | "skipped" | "emptyCount"> & { readonly values: { readonly length: number } };
+  readonly recordings: Recordings;
+}
+
+export function tallyRows({ nodeNames, skipped, emptyCount, values }: Rows): SummarisedLog["rows"] {
+  return { nodeNames, skipped, emptyCount, values: { length: values.length } };
+}
+
+type ReadLog = Pick<CsvLog, "rows" | "recordings">;
+
+/** By the format that was detected for it, a log that the detection has read, until a sensor takes it over. */
+const detectedLogs = new WeakMap<TableFormat, ReadLog>();
+
+/** Spares the sensor that is built with this very format object from parsing its log again. */
+export function handOverLog(format: TableFormat, { rows, recordings }: ReadLog): void {
+  detectedLogs.set(format, { rows, recordings });
+}
+
 /** @param pieces is iterated once more if there are faults */
 export function readCsvLog(
   pieces: TextChunks,
@@ -29,7 +49,8 @@ export function readCsvLog(
     const rows = readRows(pieces, fileName, columns, rowFormat);
     return { rows, recordings: toRecordings(rows, fileName, format) };
   };
-  const whole = read();
+  const whole = (format && detectedLogs.get(format)) ?? read();
+  if (format !== undefined) detectedLogs.delete(format);
   const far = findFarRows(whole.recordings.nodes, fileName);
   return { ...(far !== undefined && answer === "faults" ? read(far.limits) : whole), far };
 }

@@ -11,7 +11,7 @@ import { ABSENT_PERIODS, type Sensor, type SensorContext } from "../../../../../
 import type { Recording } from "../../recording/recording.ts";
 import { readWindows } from "../../recording/windows-file.ts";
 import { formatParameters } from "../../table/format.ts";
-import { readCsvLog } from "./csv-log.ts";
+import { readCsvLog, type SummarisedLog, tallyRows } from "./csv-log.ts";
 import { headingUnitWarnings } from "./csv-warnings.ts";
 import { partsParameter } from "./log-excerpts.ts";
 import { logSensor } from "./log-sensor.ts";
@@ -121,12 +121,15 @@ export const csvParameters = describe({
   parts: partsParameter,
 });
 
+/** It keeps what a summary of its log needs, so that no command parses the log again. */
+export type CsvSensor = Sensor & { readonly log: SummarisedLog };
+
 /** The catalogue entry `csv`. See {@link logSensor}. */
 export const csv = defineModel({
   summary: "Replays recorded readings from a CSV file",
   source: "own definition; time order, gaps and truth as documented with its settings",
   parameters: csvParameters,
-  build(settings, context: SensorContext): Sensor {
+  build(settings, context: SensorContext): CsvSensor {
     const { file, timestamp, value, node, speedup, parts, format, farReadings, windows, truth } = settings;
     const fileName = baseName(file);
     const pieces = context.long?.(file) ?? [context.text(file)];
@@ -154,6 +157,7 @@ export const csv = defineModel({
     return {
       ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, eventLimits, noun: "reading" }),
       ...(far && farReadings !== "faults" && { farReadingsQuestion: far.question }),
+      log: { rows: tallyRows(rows), recordings },
       statesUnit: value.split(" + ").some(unitInName),
       unitWarnings: (sensorUnit) => headingUnitWarnings(value, sensorUnit),
     };

@@ -3,14 +3,14 @@
  * same changes as a deadband.
  */
 
-import { SettingsDecoder } from "../../scenario/decode.ts";
-import { DEADBAND_PARAMETER } from "../../scenario/describe-compare.ts";
-import { type FreeSettings, type MutableSettings, scenarioDescription } from "../../scenario/description.ts";
-import { isResonance } from "../../scenario/protocol-profile.ts";
-import { parseQuantity, printQuantity } from "../../scenario/quantity.ts";
-import { isSettings, sectionOf } from "../../scenario/shape.ts";
-import { kindOf } from "../../scenario/short-forms.ts";
-import type { InvalidSetting, SettingPath } from "../../scenario/value-error.ts";
+import { SettingsDecoder } from "../scenario/decode.ts";
+import { DEADBAND_PARAMETER } from "../scenario/describe-compare.ts";
+import { type FreeSettings, type MutableSettings, scenarioDescription } from "../scenario/description.ts";
+import { isResonance } from "../scenario/protocol-profile.ts";
+import { parseQuantity, printQuantity } from "../scenario/quantity.ts";
+import { isSettings, sectionOf } from "../scenario/shape.ts";
+import { kindOf } from "../scenario/short-forms.ts";
+import type { InvalidSetting, SettingPath } from "../scenario/value-error.ts";
 
 /** With fewer of the encoder's steps in a deadband, noise at the edge of a step would be sent at every sample. */
 export const STEPS_MIN = 1.5;
@@ -124,6 +124,9 @@ export function roundUp(value: number): number {
   const rounded = Number(value.toPrecision(3));
   return rounded >= value ? rounded : Number((rounded + 10 ** (Math.floor(Math.log10(value)) - 2)).toPrecision(3));
 }
+
+/** Whether an encoder, as written, gives each level of a number its own binary vector. */
+export const encodesLevels = ({ kind }: FreeSettings): boolean => kind === "level-hdc" || kind === "level-bundle";
 
 /** The encoder that a protocol uses, as written: its own, or the scenario's with its size. */
 export function encoderOf({ encoder }: FreeSettings, root: FreeSettings): unknown {

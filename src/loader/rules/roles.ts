@@ -3,32 +3,39 @@
 import { SettingError } from "../../../models/base/setting-error.ts";
 import { readPlacedNodeNames } from "../../../models/placement/file-placement.ts";
 import { readTopologyNodeNames } from "../../../models/topology/file-topology.ts";
-import { SetupError } from "../../run/base/setup-error.ts";
-import type { FileTexts } from "../../run/site/file-texts.ts";
-import { buildNodeSources } from "../../run/site/node-sources.ts";
 import { readSiteHeaders } from "../../run/site/site-names.ts";
 import { type StatedRoles, statedRoles } from "../../run/site/stated-roles.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
-import type { Scenario } from "../../scenario/resolved.ts";
+import { sectionOf } from "../../scenario/shape.ts";
+import { expandSite } from "../../scenario/short-forms.ts";
+import type { Site } from "../site.ts";
 
-/**
- * Returns the settings under `nodes` that the files supply; `undefined` if they change nothing, or are invalid, which set-up reports.
- * @param withLogFormat returns the scenario in a form whose log can be read
- */
-export function rolesFromFiles(
-  { settings, written }: Scenario,
-  text: FileTexts,
-  withLogFormat: () => Scenario,
-): FreeSettings | undefined {
+/** The roles count as written, and decide the listening modes. */
+export function takeRoles(site: Site): void {
+  const roles = readRoles(site);
+  if (Object.keys(roles).length === 0) return;
+  const { draft } = site;
+  draft.written = { ...draft.written, nodes: { ...sectionOf(draft.written.nodes), ...roles } };
+  if (roles.gateways !== undefined) draft.derived = draft.derived.filter(({ path }) => path !== "nodes.gateways");
+  site.rewrite((root) => {
+    root.nodes = { ...sectionOf(root.nodes), ...roles };
+    expandSite(root);
+  });
+}
+
+/** The settings under `nodes` that the files supply; none if they are invalid, which the set-up reports. */
+function readRoles(site: Site): FreeSettings {
+  const { settings } = site;
+  const { text } = site.inputs;
   const { topology, nodes } = settings;
   const files = [topology, nodes.placement].flatMap((source) => (source?.kind === "file" ? source : []));
-  const own = (written.nodes ?? {}) as FreeSettings;
+  const own = sectionOf(site.draft.written.nodes);
   const statesGateways =
     own.gateways !== undefined ||
     files.some(({ gatewayNodes }) => gatewayNodes !== undefined) ||
     (topology?.kind === "file" && topology.gateway === "first");
   const statesRoles = (own.mains ?? own.relays ?? own.count) !== undefined;
-  if (files.length === 0 || (statesGateways && statesRoles)) return undefined;
+  if (files.length === 0 || site.inputs.errors.length > 0 || (statesGateways && statesRoles)) return {};
   try {
     const headers = readSiteHeaders(settings, text);
     const { path } = files[0];
@@ -37,15 +44,14 @@ export function rolesFromFiles(
     const stated = statedRoles([headers.links, headers.positions], settings);
     const hasRoles = !statesRoles && stated.mains.length + stated.leaves.length > 0;
     // A log that names its nodes may use only some of the positions.
-    const logged = hasRoles && !topology ? buildNodeSources(withLogFormat().settings, text).main.nodeNames : undefined;
+    const logged = hasRoles && !topology ? site.buildSensor(settings.sensor).nodeNames : undefined;
     const others = [...(logged ?? names)].filter((name) => !headers.gateways.includes(name));
-    const supplied = {
+    return {
       ...(!statesGateways && gateways > nodes.gateways && { gateways }),
       ...(hasRoles && roleSettings(stated, others)),
     };
-    return Object.keys(supplied).length > 0 ? supplied : undefined;
   } catch (error) {
-    if (error instanceof SettingError || error instanceof SetupError) return undefined;
+    if (error instanceof SettingError) return {};
     throw error;
   }
 }

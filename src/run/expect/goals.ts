@@ -1,0 +1,36 @@
+/** What a scenario asks of its results, parsed. Rules and searches read this, and never the texts. */
+
+import { worstPathOf } from "../metrics/metric-value.ts";
+import { ALARM_DELAY } from "../metrics/registry.ts";
+import { type Expectation, readExpectation } from "./parse-expectation.ts";
+import { parseObjective } from "./parse-verdict.ts";
+
+export interface Goals {
+  /** Those of `verdict.require`. */
+  readonly limits: readonly Expectation[];
+  readonly expectations: readonly Expectation[];
+  /** The paths of the metrics of the limits and of the objective, which a search works towards. */
+  readonly soughtMetrics: readonly string[];
+}
+
+interface WrittenGoals {
+  readonly verdict?: { readonly by?: string | undefined; readonly require?: readonly string[] | undefined } | undefined;
+  readonly expect?: readonly string[] | undefined;
+}
+
+/** Leaves out the entries with errors, which opening the scenario reports. */
+export function readGoals({ verdict, expect }: WrittenGoals): Goals {
+  const [limits, expectations] = [verdict?.require, expect].map((texts = []) =>
+    texts.map((text) => readExpectation(text)).filter((parsed): parsed is Expectation => !("expected" in parsed)),
+  );
+  const objective = parseObjective(verdict?.by)?.metric ?? [];
+  return { limits, expectations, soughtMetrics: limits.map(({ metric }) => metric.paths[0]).concat(objective) };
+}
+
+/** Whether the alarm delay decides an upper limit or an expectation. */
+export function limitsAlarmDelay({ limits, expectations }: Goals): boolean {
+  return [...limits, ...expectations].some(
+    ({ metric, comparison }) =>
+      comparison.startsWith("<") && metric.paths.some((path) => (worstPathOf(path) ?? path) === ALARM_DELAY),
+  );
+}

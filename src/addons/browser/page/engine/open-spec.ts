@@ -1,8 +1,7 @@
 /** Validates a page's run spec with the command line's scenario reader. */
 
 import { resolve } from "node:path";
-import type { ReadFile } from "../../../../loader/input-files.ts";
-import { rememberFiles } from "../../../../loader/input-files.ts";
+import { type ReadFile, rememberFiles } from "../../../../loader/input-files.ts";
 import { parseScenario, ScenarioLoader } from "../../../../loader/load.ts";
 import { respellText } from "../../../../loader/respell.ts";
 import { rewriteYaml } from "../../../../loader/rewrite-yaml.ts";

@@ -1,14 +1,8 @@
 /** Derives the warm-up, in which the nodes boot and start their protocols. */
 
-import { US_PER_S } from "../../../models/base/units.ts";
-import { lateBootsUs } from "../../run/checks/late-boots.ts";
+import { findWarmupBounds } from "../../run/plan/usual-warmup.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import type { Site } from "../site.ts";
-
-/** Until a heartbeat has replaced the first readings, which the full stack loses while it starts. */
-const WARMUP_US = 70 * 60 * US_PER_S;
-/** LoRaWAN's data rates settle within 20 uplinks, and a node with a filter may send only its hourly heartbeat. */
-const ADAPTIVE_WARMUP_US = 24 * 60 * 60 * US_PER_S;
 
 /** A warm-up would hide the start of a recording, so a recording gets one only for a stack that loses readings while it starts. */
 export function deriveWarmup(site: Site): void {
@@ -22,14 +16,14 @@ export function deriveWarmup(site: Site): void {
   if (isRecorded && !site.rows.some((row) => row.has("alignment") || row.has("phase"))) return;
   const runUs = site.durationUs;
   if (runUs === undefined) return;
-  const bootsUs = lateBootsUs(nodes) < runUs ? lateBootsUs(nodes) : 0;
-  const startUpUs = site.rows.some(({ radio }) => radio.adaptive) ? ADAPTIVE_WARMUP_US : WARMUP_US;
+  const isAdaptive = site.rows.some(({ radio }) => radio.adaptive);
+  const { hasLateBoots, startUpUs, halfUs } = findWarmupBounds(nodes, runUs, isAdaptive);
   const firstFaultUs = faults.reduce((us, { at }) => (typeof at === "number" && at > 0 ? Math.min(us, at) : us), runUs);
-  const half = bootsUs === 0 ? "half of the run" : "half of the time after the last boot";
+  const half = hasLateBoots ? "half of the time after the last boot" : "half of the run";
   const [warmupUs, reason] = (
     [
-      [bootsUs + startUpUs, "the start-up is not measured"],
-      [Math.floor((bootsUs + runUs) / 2), `the start-up is not measured, but ${half} is`],
+      [startUpUs, "the start-up is not measured"],
+      [halfUs, `the start-up is not measured, but ${half} is`],
       [firstFaultUs, "the start-up is not measured, but the first fault is"],
     ] as const
   ).reduce((shortest, other) => (other[0] < shortest[0] ? other : shortest));

@@ -7,7 +7,7 @@
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { SensorSeries, SharedEpisode, Subjects } from "../../../models/sensor/sensor.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
-import type { NodeSpec } from "../../../sim/world-spec.ts";
+import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { findCustomKind, findRules, redefines } from "../../scenario/custom-kinds.ts";
 import { REDEFINABLE_SETTINGS } from "../../scenario/description.ts";
 import { scenarioOfProtocols } from "../../scenario/network-overrides.ts";
@@ -234,7 +234,15 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
   const { atUs, scenario: after } = fork;
   checkInstant(atUs, world.durationUs);
   const changes = changesBetween(before.settings, after.settings, after.readable);
-  const nodes = changes.seed || changes.sensor ? forkSensors(built, fork, text) : world.nodes;
+  const rebuilt = changes.seed || changes.sensor ? buildForkedSensors(built, fork, text) : undefined;
+  const nodes = rebuilt ? spliceSensors(world.nodes, atUs, rebuilt.world.nodes) : world.nodes;
+  const steady = built.steady?.map((stage, index) => ({
+    ...stage,
+    world: (): WorldSpec => {
+      const spec = stage.world();
+      return rebuilt ? { ...spec, nodes: spliceSensors(spec.nodes, atUs, rebuilt.steady![index].world().nodes) } : spec;
+    },
+  }));
   // The encoder, and the seed that selects the evaluated subscribers, do not change.
   const { seed, encoder } = built.scenario.settings;
   const protocols = built.protocols.map((protocol) => {
@@ -270,6 +278,7 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
   return {
     ...built,
     world: { ...world, nodes },
+    steady,
     ...(nodes !== world.nodes && { surveyedWorld: undefined }),
     protocols,
     audience: nodes === world.nodes ? audience : buildEvaluationSetup(audience.rules, sampled, members, seed),
@@ -285,8 +294,12 @@ export function checkInstant(atUs: number, durationUs: number): void {
   throw new SetupError(["duration"], quantityText("time", durationUs), expected, "choose a time within the run");
 }
 
-/** Splices in the new sensor data; the sampling times drawn at the start are kept. */
-function forkSensors({ scenario, world, audience, context }: BuiltScenario, fork: Fork, text: FileTexts): NodeSpec[] {
+/** Builds the scenario with a fork's sensor data; the sampling times drawn at the start are kept. */
+function buildForkedSensors(
+  { scenario, audience, context }: BuiltScenario,
+  fork: Fork,
+  text: FileTexts,
+): BuiltScenario {
   const { sensor, seed } = fork.scenario.settings;
   if (scenario.sensorUnit !== fork.scenario.sensorUnit) {
     const found = `values in ${fork.scenario.sensorUnit ?? "no unit"}`;
@@ -305,8 +318,13 @@ function forkSensors({ scenario, world, audience, context }: BuiltScenario, fork
     );
   }
   requireSameSymbols(context, rebuilt.context);
-  const series = new Map(rebuilt.world.nodes.map((node) => [node.name, node.sensor]));
-  return world.nodes.map((node) => {
+  return rebuilt;
+}
+
+/** Gives nodes the sensor data of their namesakes from a time on. */
+function spliceSensors(nodes: readonly NodeSpec[], atUs: number, later: readonly NodeSpec[]): NodeSpec[] {
+  const series = new Map(later.map((node) => [node.name, node.sensor]));
+  return nodes.map((node) => {
     const after = series.get(node.name);
     if (node.sensor === undefined) return node;
     if (after === undefined) throw new SetupError(["sensor"], `no data of ${node.name}`, "data of every node");
@@ -318,7 +336,7 @@ function forkSensors({ scenario, world, audience, context }: BuiltScenario, fork
       );
     if (node.sensor.subjects?.sharedWithinUs !== after.subjects?.sharedWithinUs)
       throw new SetupError(["sensor", "sharedWithin"], "a change during the run", "one value throughout, or none");
-    return { ...node, sensor: splicedSeries(node.sensor, fork.atUs, after) };
+    return { ...node, sensor: splicedSeries(node.sensor, atUs, after) };
   });
 }
 

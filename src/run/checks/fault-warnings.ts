@@ -35,23 +35,25 @@ export function silentLogWarnings(
   ];
 }
 
+/** Tables repeat this note in their footnote. */
+export const SINGLE_FAULTS_NOTE = diagnose(
+  "faults-counted-once",
+  "Lifetime and current count each fault at a fixed time once in a life. PDR, error, alarms and bytes describe the run with its faults, and so depend on duration.",
+  { path: "faults" },
+);
+
 /**
- * Warns that lifetimes are projected as if the run's faults recurred. Applies only to temporary faults at fixed times (random ones occur at
- * their true rate), with a radio, and without a followed life.
+ * Warns of a random fault that has struck, although it is rarer than the measured time. A projection repeats it in each such stretch.
+ * @param struckEntries the entries of `faults` that affected a node
  */
-export function faultLifetimeWarnings(
-  { faults = [], radio, warmup = 0, lifetime }: Settings,
-  durationUs: number,
+export function rareFaultWarnings(
+  { faults = [], radio, lifetime }: Settings,
+  { durationUs, warmupUs = 0 }: WorldSpec,
+  struckEntries: ReadonlySet<number>,
 ): readonly Diagnostic[] {
-  const hasTemporaryFault = faults.some(
-    (fault) =>
-      fault.at !== undefined &&
-      "for" in fault &&
-      fault.for !== undefined &&
-      (typeof fault.at !== "number" || fault.at + fault.for > warmup),
-  );
-  if (!hasTemporaryFault || radio.kind === "link" || lifetime?.kind === "followed") return [];
-  const period = printQuantity("time", durationUs - warmup);
-  const text = `Lifetimes assume that the faults of this run recur every ${period}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer duration they are rarer.`;
-  return [diagnose("faults-recur", text, { path: "duration", values: { periodUs: durationUs - warmup } })];
+  const periodUs = durationUs - warmupUs;
+  const entry = faults.findIndex(({ every = 0 }, entry) => every > periodUs && struckEntries.has(entry));
+  if (entry < 0 || radio.kind === "link" || lifetime?.kind === "followed") return [];
+  const text = `faults[${entry}] has struck, but is too rare for this run. Lifetimes assume that it recurs every ${printQuantity("time", periodUs)}, the measured time. Set lifetime: followed.`;
+  return [diagnose("faults-recur", text, { path: `faults.${entry}`, values: { periodUs } })];
 }

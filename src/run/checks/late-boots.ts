@@ -3,13 +3,8 @@ import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diag
 import { formatCountOf } from "../../../models/base/number-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
-import { USUAL_BOOT_SPREAD_US } from "../../scenario/describe-nodes.ts";
 import { quantityText } from "../../scenario/quantity.ts";
-
-/** The time within which the nodes boot, µs; 0 if that is no longer than usual, and so part of any start-up. */
-export function lateBootsUs({ bootSpread }: { readonly bootSpread: number }): number {
-  return bootSpread > USUAL_BOOT_SPREAD_US ? bootSpread : 0;
-}
+import { lateBootsUs } from "../plan/usual-warmup.ts";
 
 /** Warns if a long `nodes.bootSpread` outlasts the warm-up. */
 export function lateBootWarnings(

@@ -13,7 +13,6 @@ import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { nodeLifetimeDays, nodeSolarShortfall } from "../energy/battery-lifetime.ts";
 import {
-  isTooBrieflyUp,
   type LifetimeBasis,
   lifetimeInput,
   MIN_UPTIME_SHARE,
@@ -34,8 +33,7 @@ import { DIS_STORM, hasDisStorm } from "./dis-storm.ts";
  * @param hasSensors false if every sensor is `none`
  */
 export function collectRunWarnings(
-  world: World,
-  record: RunRecord,
+  { world, record, steady }: Pick<RunTotals, "world" | "record" | "steady">,
   isProjected: boolean,
   hasSensors: boolean,
 ): Diagnostic[] {
@@ -45,14 +43,16 @@ export function collectRunWarnings(
     ...unmeasuredWarning(world, record, hasSensors),
     ...ambiguityWarning(world),
     ...dutyCycleWarning(record),
-    ...(isProjected ? randomCountWarning(world, record.baseline) : []),
+    ...(isProjected ? randomCountWarning(steady.world, steady.record.baseline) : []),
     ...regionWarnings(world),
     ...refusalWarning(world),
     ...outageWarning(world),
     ...ineffectiveFaultsWarning(world),
     ...unnoticedFaultsWarning(world),
-    ...(isProjected ? [...noLifetimeNote(world, record.baseline), ...briefUptimeWarning(world, record)] : []),
-    ...shortfallWarning(world, record),
+    ...(isProjected
+      ? [...noLifetimeNote(steady.world, steady.record), ...briefUptimeWarning(steady.world, steady.record)]
+      : []),
+    ...shortfallWarning(steady.world, steady.record),
     ...tooLongWarning(world, record),
   ];
 }
@@ -160,8 +160,10 @@ function diagnoseFaults(
 }
 
 /** Names the nodes that the lifetimes leave out. */
-function noLifetimeNote(world: World, baseline: WarmupTotals): Diagnostic[] {
-  const nodes = world.spec.nodes.flatMap(({ name }, node) => (isTooBrieflyUp(world, node, baseline) ? name : []));
+function noLifetimeNote(world: World, basis: LifetimeBasis): Diagnostic[] {
+  const nodes = world.spec.nodes.flatMap(({ name, battery }, node) =>
+    battery && !lifetimeInput(world, node, true, basis) ? name : [],
+  );
   if (nodes.length === 0) return [];
   const text = `the lifetimes leave out ${shortList(nodes, 5)}, which faults destroyed, or kept down for over ${formatShare(1 - MIN_UPTIME_SHARE)} of the measured time.`;
   return [diagnose("lifetime-not-known", text, { path: "faults", values: { nodes } })];
@@ -181,12 +183,9 @@ function briefUptimeWarning(world: World, basis: LifetimeBasis): Diagnostic[] {
   const shortest = days.reduce((least, nodeDays) => Math.min(least, nodeDays));
   const setters = [...days.keys()].filter((node) => days[node] === shortest);
   if (!Number.isFinite(shortest) || setters.some((node) => shares[node] >= BRIEF_UPTIME_SHARE)) return [];
-  const { name, destroyedUs } = world.spec.nodes[setters[0]];
+  const { name } = world.spec.nodes[setters[0]];
   const share = shares[setters[0]];
-  const text =
-    destroyedUs !== undefined && destroyedUs < world.spec.durationUs
-      ? `the network lifetime is that which ${name} would have had, but a fault destroyed it after it was up for ${formatShare(share)} of the measured time. For the lifetime of the other nodes, move the fault into the warm-up.`
-      : `${name} sets the network lifetime, but faults left it up for only ${formatShare(share)} of the measured time, so any start-up in that time is projected as if it recurred. Lengthen duration, or end its faults within the warm-up.`;
+  const text = `${name} sets the network lifetime, but faults left it up for only ${formatShare(share)} of the measured time, so any start-up in that time is projected as if it recurred. Lengthen duration, or set lifetime: followed.`;
   return [diagnose("brief-uptime", text, { path: "faults", values: { node: name, share } })];
 }
 

@@ -106,6 +106,16 @@ export interface LifetimeInput extends Consumption {
   readonly bootUs: number;
   /** Consumption during the warm-up, if any; charged once. */
   readonly warmup?: Consumption;
+  /** Present if the measured time stands for a later part of the life. It is then charged once, instead of the warm-up. */
+  readonly past?: PastLife | undefined;
+}
+
+/** A node's life up to some time. `aliveUs` counts from its first boot, outages included. */
+export interface PastLife extends Consumption {
+  /** With a panel: the charge that its battery then lacks, C. */
+  readonly lacksC: number;
+  /** Whether the battery is projected to be empty then. */
+  readonly isEmptied: boolean;
 }
 
 /** One node's battery life. */
@@ -172,8 +182,8 @@ export function nodeSolarShortfall(source: LifetimeInput): SolarShortfall | unde
   return { days, loadC, harvestC, lastsS };
 }
 
-function totalUptimeUs({ aliveUs, warmup }: LifetimeInput): number {
-  return aliveUs + (warmup?.aliveUs ?? 0);
+function totalUptimeUs({ aliveUs, warmup, past }: LifetimeInput): number {
+  return past?.aliveUs ?? aliveUs + (warmup?.aliveUs ?? 0);
 }
 
 /** The mean current of the node that dies first, A; of several, as at the shelf life, the highest. `null` without batteries. */
@@ -188,10 +198,33 @@ export function steadyCurrentA(source: LifetimeInput): number {
   return meanCurrentA(source.aliveUs > 0 ? source : (source.warmup ?? source));
 }
 
-/** Charge that the warm-up drew beyond the steady current, C. */
+/** Charge that a part of the life drew beyond the steady current, C. */
+export function excessChargeC(source: LifetimeInput, part: Consumption | undefined): number {
+  return part === undefined ? 0 : Math.max(0, part.drawnC - (steadyCurrentA(source) * part.aliveUs) / US_PER_S);
+}
+
+/** The charge that a solar node's battery lacks because of its start-up or of past faults, C. */
 function startupChargeC(source: LifetimeInput): number {
-  const { aliveUs = 0, drawnC = 0 } = source.warmup ?? {};
-  return Math.max(0, drawnC - (steadyCurrentA(source) * aliveUs) / US_PER_S);
+  const { warmup, past } = source;
+  return Math.min(excessChargeC(source, past ?? warmup), past?.lacksC ?? Infinity);
+}
+
+/**
+ * Continues a node's past for some time at its steady current, or until its battery is empty.
+ * @param source `undefined` for a node that is down in that time
+ */
+export function extendPast(past: PastLife, source: LifetimeInput | undefined, forUs: number): PastLife {
+  if (past.isEmptied) return past;
+  if (source === undefined) return { ...past, aliveUs: past.aliveUs + forUs };
+  const leftS = Math.max(0, timeToEmptyS(source) - past.aliveUs / US_PER_S);
+  const spanS = Math.min(leftS, forUs / US_PER_S);
+  const { days = 1, loadC = 0, harvestC = 0 } = nodeSolarShortfall(source) ?? {};
+  return {
+    aliveUs: past.aliveUs + spanS * US_PER_S,
+    drawnC: past.drawnC + steadyCurrentA(source) * spanS,
+    lacksC: past.lacksC + ((loadC - harvestC) * spanS) / (days * S_PER_DAY),
+    isEmptied: spanS === leftS,
+  };
 }
 
 function meanCurrentA({ aliveUs, drawnC }: Consumption): number {
@@ -200,7 +233,9 @@ function meanCurrentA({ aliveUs, drawnC }: Consumption): number {
 
 /** With a panel: the earlier of the run's extrapolated rate and the weather simulation. */
 function timeToEmptyS(source: LifetimeInput): number {
-  const { battery, panel, warmup } = source;
+  const { battery, panel, past } = source;
+  if (past?.isEmptied) return past.aliveUs / US_PER_S;
+  const warmup = past ?? source.warmup;
   const steadyA = steadyCurrentA(source);
   if (panel !== undefined) {
     const extrapolatedS = nodeSolarShortfall(source)?.lastsS ?? Number.POSITIVE_INFINITY;
@@ -286,14 +321,16 @@ export function applyWorstCase(
   { share: usableShare, restA: quiescentA, awakeA, awakeS }: WorstCaseAssumptions,
   messages: number,
 ): LifetimeInput {
-  const { battery, aliveUs, drawnC, warmup } = source;
+  const { battery, aliveUs, drawnC, warmup, past } = source;
   const aliveS = aliveUs / US_PER_S;
   if (!(aliveS > 0)) return source;
   const currentA = drawnC / aliveS + quiescentA + Math.min(1, (messages * awakeS) / aliveS) * awakeA;
   // Reduced capacity is modelled as a higher current, including self-discharge.
   const equivalentA = (currentA + battery.leakA) / usableShare - battery.leakA;
   const worst = { ...source, diedUs: Number.POSITIVE_INFINITY, bootUs: 0, aliveUs: US_PER_S, drawnC: equivalentA };
-  if (warmup === undefined) return worst;
-  const warmupC = (warmup.drawnC + (quiescentA * warmup.aliveUs) / US_PER_S) / usableShare;
-  return { ...worst, warmup: { aliveUs: warmup.aliveUs, drawnC: warmupC } };
+  const atWorst = <Part extends Consumption>(part: Part): Part => ({
+    ...part,
+    drawnC: (part.drawnC + (quiescentA * part.aliveUs) / US_PER_S) / usableShare,
+  });
+  return { ...worst, ...(warmup && { warmup: atWorst(warmup) }), past: past && atWorst(past) };
 }

@@ -8,9 +8,11 @@ import type { EnergyByState } from "../base/metric-types.ts";
 import {
   applyWorstCase,
   type Consumption,
+  excessChargeC,
   type LifetimeInput,
   type NodeLifetimes,
   nodeLifetime,
+  type PastLife,
   worstCaseAssumptions,
 } from "./battery-lifetime.ts";
 import { estimateChanceC, type HalfCharges } from "./chance-charge.ts";
@@ -30,6 +32,28 @@ export interface LifetimeBasis {
   readonly baseline: WarmupTotals;
   /** By node, the charge that it drew by chance, C. It is negative for a node that had luck. */
   readonly chanceC?: ReadonlyMap<number, number> | undefined;
+  /** By node, the life before the measured time, if that is another run's. */
+  readonly earlier?: readonly EarlierLife[] | undefined;
+}
+
+/** A node in the run with single faults, and until those have ended. */
+export interface EarlierLife {
+  readonly past: PastLife;
+  /** Present if its battery ran empty in that run. */
+  readonly observed: LifetimeInput | undefined;
+}
+
+/** Describes the life of each node up to the end of a run. */
+export function describeEarlierLives(world: World, basis: LifetimeBasis): EarlierLife[] {
+  return world.spec.nodes.map(({ battery, panel, bootUs }, node) => ({
+    past: {
+      aliveUs: Math.max(0, world.kernel.nowUs - bootUs),
+      drawnC: totalConsumption(world, node).drawnC,
+      lacksC: battery && panel ? battery.capacityC - world.depletion.remainingC(node)! : 0,
+      isEmptied: false,
+    },
+    observed: world.power.firstEmptyUs(node) < Infinity ? lifetimeInput(world, node, true, basis) : undefined,
+  }));
 }
 
 /** Estimates {@link LifetimeBasis.chanceC} among the batteries that were up for all of the measured time. */
@@ -134,7 +158,22 @@ export function lifetimeInput(
   world: World,
   node: number,
   withIdleListening: boolean,
-  { baseline, chanceC }: LifetimeBasis = { baseline: [] },
+  basis: LifetimeBasis = { baseline: [] },
+): LifetimeInput | undefined {
+  const source = measureConsumption(world, node, withIdleListening, basis);
+  if (basis.earlier === undefined || !withIdleListening) return source;
+  const { past, observed } = basis.earlier[node];
+  if (source === undefined || observed !== undefined) return observed;
+  // The repair of a permanent fault may outlast the earlier run. This run's warm-up holds all of it.
+  const repairC = Math.max(0, excessChargeC(source, source.warmup) - excessChargeC(source, past));
+  return { ...source, diedUs: Infinity, past: { ...past, drawnC: past.drawnC + repairC } };
+}
+
+function measureConsumption(
+  world: World,
+  node: number,
+  withIdleListening: boolean,
+  { baseline, chanceC }: LifetimeBasis,
 ): LifetimeInput | undefined {
   const { battery, board, panel, bootUs } = world.spec.nodes[node];
   if (battery === undefined || isTooBrieflyUp(world, node, baseline)) return undefined;

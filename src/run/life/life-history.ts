@@ -3,7 +3,6 @@
 import { US_PER_DAY } from "../../../models/base/units.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeLifetimes } from "../energy/battery-lifetime.ts";
-import { type LifetimeBasis, projectLifetimes } from "../energy/node-energy.ts";
 import type { ServiceRecord } from "./service-record.ts";
 
 /** Times are calendar days. */
@@ -21,12 +20,12 @@ export interface LifeHistory {
 const MISSED_HEARTBEATS = 3;
 const SILENT_SHARE = 0.1;
 
-/** Returns the history of a run without skips. The lifetimes of nodes that are still alive are projected. */
-export function observeLife(world: World, service: ServiceRecord, basis: LifetimeBasis): LifeHistory {
+/** Returns the history of a run without skips. */
+export function observeLife(world: World, service: ServiceRecord, lifetimes: NodeLifetimes): LifeHistory {
   const { nowUs } = world.kernel;
   const hasDeaths = world.diedUs.some(Number.isFinite);
   return {
-    lifetimes: projectLifetimes(world, basis),
+    lifetimes,
     deathDays: hasDeaths ? batteryDeathDays(world, world.diedUs) : [],
     serviceEndDays: hasDeaths ? ascendingDays(service.endsUs(nowUs - patienceUs(service, nowUs), world.diedUs)) : [],
   };

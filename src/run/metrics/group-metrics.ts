@@ -4,8 +4,13 @@ import { sumOf } from "../../../models/base/sums.ts";
 import type { World } from "../../../sim/world.ts";
 import type { GroupMetrics, MetricValueTypes } from "../base/metric-types.ts";
 import { computeQuantiles } from "../base/number-column.ts";
-import { type NodeLifetimes, networkLife, networkLifetimeDays } from "../energy/battery-lifetime.ts";
-import { nodeEnergyByState, worstCaseLifetimeInput } from "../energy/node-energy.ts";
+import {
+  type LifetimeInput,
+  type NodeLifetimes,
+  networkLife,
+  networkLifetimeDays,
+} from "../energy/battery-lifetime.ts";
+import { nodeEnergyByState } from "../energy/node-energy.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import type { NamedGroups } from "../site/node-groups.ts";
 import type { SettledFlow } from "./settling.ts";
@@ -19,6 +24,7 @@ export interface GroupInput {
   /** `undefined` if nodes have sensors. */
   readonly credit: Credit | undefined;
   readonly lifetimes: NodeLifetimes;
+  readonly worstCases: readonly (LifetimeInput | undefined)[];
   readonly settledByNode: readonly SettledFlow[];
 }
 
@@ -65,9 +71,7 @@ function measureGroup(members: readonly number[], messages: readonly NodeMessage
     ...measureRates(world, record, input.credit, members),
     energyJ: sumOf(onBattery.flatMap((node) => Object.values(nodeEnergyByState(world, node, baseline)))),
     lifeDays: networkLife(members.map((node) => input.lifetimes[node])),
-    lifeAtWorstDays: networkLifetimeDays(
-      members.flatMap((node) => worstCaseLifetimeInput(world, node, messages[node].published, record) ?? []),
-    ),
+    lifeAtWorstDays: networkLifetimeDays(members.flatMap((node) => input.worstCases[node] ?? [])),
     updateLatencyS: computeQuantiles(Float64Array.from(members.flatMap((node) => messages[node].updateLatenciesS))),
     settledDeliveryRatio: settled === 0 ? null : total((node) => input.settledByNode[node].delivered) / settled,
     ...(world.observers.publishedValues.isAmbiguous && { latencyS: null, updateLatencyS: null }),

@@ -32,15 +32,23 @@ const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const
 /** Measurements after the warm-up, summed over nodes. The metrics of the same names define them. */
 export type RunTotals = Readonly<ReturnType<typeof collectRunTotals>>;
 
+/** A finished run. */
+export interface RecordedWorld {
+  readonly world: World;
+  readonly record: RunRecord;
+}
+
 /**
  * Collects the totals of a finished run.
  * @param members subscriber index of each node, or −1
+ * @param steady the run from which currents and lifetimes are projected
  */
 export function collectRunTotals(
   world: World,
   record: RunRecord,
   members: Int32Array,
-  lifetimes = projectLifetimes(world, record),
+  steady: RecordedWorld = { world, record },
+  lifetimes = projectLifetimes(steady.world, steady.record),
 ) {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
@@ -51,10 +59,14 @@ export function collectRunTotals(
   const inFlight = countInFlight(record, world);
   const { sent, addressed } = countSettledFlows(record, world.spec, inFlight.settlingUs);
   const originated = withUnheardNodes(sent, record);
-  const onBattery = nodes.flatMap((_, node) => lifetimeInput(world, node, true, record) ?? []);
+  const onBattery = nodes.flatMap((_, node) => lifetimeInput(steady.world, node, true, steady.record) ?? []);
+  const worstCases = worstCaseInputs(steady);
   return {
     world,
     record,
+    steady,
+    /** By node. */
+    worstCases,
     traffic,
     samples: world.spec.nodes.reduce((sum, _, node) => sum + samplesTaken(world, node), 0),
     load: computeChannelLoad(world.spec, traffic),
@@ -76,15 +88,15 @@ export function collectRunTotals(
         .map(totalJ),
     ),
     lifeDays: networkLife(lifetimes),
-    lifeWithoutIdleListeningDays: networkLifetimeDays(nonIdleInputs(world, record)),
-    lifeAtWorstDays: networkLifetimeDays(worstCaseInputs(world, record)),
+    lifeWithoutIdleListeningDays: networkLifetimeDays(nonIdleInputs(steady)),
+    lifeAtWorstDays: networkLifetimeDays(worstCases.filter((source) => source !== undefined)),
     meanCurrentA: firstDeadCurrentA(onBattery),
     highestCurrentA: extremeOf(Math.max, onBattery.map(steadyCurrentA)),
     solarLoadCycles: extremeOf(
       Math.min,
-      onBattery.flatMap(({ panel, battery, drawnC, warmup }) =>
-        panel ? (drawnC + (warmup?.drawnC ?? 0)) / battery.capacityC : [],
-      ),
+      solar
+        .flatMap((node) => lifetimeInput(world, node, true, record) ?? [])
+        .map(({ battery, drawnC, warmup }) => (drawnC + (warmup?.drawnC ?? 0)) / battery.capacityC),
     ),
     aliveUs: nodes.reduce((sum, { battery }, node) => sum + (battery ? measuredUptimeUs(world, node, baseline) : 0), 0),
     harvestedJ: sumOver(
@@ -133,14 +145,14 @@ function totalJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }: Ene
   return sleep + cpu + transmit + receive + idleListening + parts;
 }
 
-function worstCaseInputs(world: World, record: RunRecord): LifetimeInput[] {
+function worstCaseInputs({ world, record }: RecordedWorld): (LifetimeInput | undefined)[] {
   const { origin, warmupMessages } = record;
   const messages = new Float64Array(world.spec.nodes.length);
   for (const node of origin.values().subarray(warmupMessages)) messages[node]++;
-  return world.spec.nodes.flatMap((_, node) => worstCaseLifetimeInput(world, node, messages[node], record) ?? []);
+  return world.spec.nodes.map((_, node) => worstCaseLifetimeInput(world, node, messages[node], record));
 }
 
-function nonIdleInputs(world: World, record: RunRecord): LifetimeInput[] {
+function nonIdleInputs({ world, record }: RecordedWorld): LifetimeInput[] {
   return world.spec.nodes.flatMap((_, node) => lifetimeInput(world, node, false, record) ?? []);
 }
 

@@ -6,7 +6,7 @@ import type { Evaluation } from "../evaluation/evaluation-result.ts";
 import { type SlowestAlarm, slowerAlarm } from "../evaluation/slowest-alarm.ts";
 import { settlingTimeUs } from "../metrics/settling.ts";
 import { CLEARING_US } from "../plan/test-alarms.ts";
-import { type ProtocolRun, recordRun, startRun } from "./record.ts";
+import { type ProtocolRun, recordFurtherRun } from "./record.ts";
 
 /** The run's own alarms and the test alarms share one delay. Yields during the run of the latter. */
 export function* evaluateRun(run: ProtocolRun): Generator<number, Evaluation> {
@@ -43,14 +43,11 @@ function scoreEstimates({
 }
 
 /** The slowest alarm of a run with the test alarms; `undefined` without such a run. It ends early if they have all arrived. */
-function* testAlarms({ builtWorld, builtProtocol }: ProtocolRun): Generator<number, SlowestAlarm | undefined> {
-  const { testedNodes: nodes, world: spec } = builtWorld;
+function* testAlarms(run: ProtocolRun): Generator<number, SlowestAlarm | undefined> {
+  const { testedNodes: nodes, world: spec } = run.builtWorld;
   if (nodes === undefined) return undefined;
   function* runUntil(durationUs: number): Generator<number, SlowestAlarm | undefined> {
-    const tested = { ...builtWorld, world: { ...spec, nodes: nodes!, durationUs }, recovery: undefined };
-    const run = startRun(tested, builtProtocol, { omitsFollowedLife: true });
-    yield* recordRun(run, {});
-    return scoreEstimates(run).slowestAlarm;
+    return scoreEstimates(yield* recordFurtherRun(run, { ...spec, nodes: nodes!, durationUs })).slowestAlarm;
   }
   const lastUs = nodes.reduce(
     (us, { sensor }) => Math.max(us, sensor?.tests?.at(-1)?.untilUs ?? 0),

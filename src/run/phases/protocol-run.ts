@@ -8,10 +8,11 @@ import { diagnoseProtocol } from "./diagnose.ts";
 import { measureLives, measureRun } from "./measure.ts";
 import type { ProtocolOutcome, ProtocolRunOptions } from "./protocol-run-options.ts";
 import { recordRun, startRun } from "./record.ts";
+import { findSteadyRun } from "./steady-run.ts";
 
 export type * from "./protocol-run-options.ts";
 
-/** The recorded run's share of the progress, where a life is followed. Our choice. */
+/** The share of the progress for the ordinary and steady runs, where a life is followed. Our choice. */
 const RECORDED_SHARE = 0.05;
 
 /**
@@ -25,8 +26,10 @@ export function* runProtocol(
 ): Generator<number, ProtocolOutcome> {
   const run = startRun(builtWorld, builtProtocol, options);
   const share = run.lifePlan === undefined ? 1 : RECORDED_SHARE;
-  yield* mapYields(recordRun(run, options), (done) => share * done);
-  const lives = yield* mapYields(measureLives(run), (done) => share + (1 - share) * done);
+  const ownShare = share / (1 + (run.builtWorld.steady?.length ?? 0));
+  yield* mapYields(recordRun(run, options), (done) => ownShare * done);
+  const steady = yield* mapYields(findSteadyRun(run, options), (done) => ownShare + (share - ownShare) * done);
+  const lives = yield* mapYields(measureLives(run, steady), (done) => share + (1 - share) * done);
   const measured = yield* mapYields(measureRun(run, lives, options), () => 1);
   const diagnostics = diagnoseProtocol(run, measured);
   return { result: assembleProtocolResult(run, measured), diagnostics };

@@ -1,4 +1,5 @@
 import { World } from "../../../sim/world.ts";
+import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { runInSlices, SLICES, type TimedCallback } from "../base/slices.ts";
 import { Invariants } from "../invariants/invariants.ts";
 import { RecoveryMeter } from "../metrics/fault-recovery.ts";
@@ -66,6 +67,23 @@ export function* recordRun(run: ProtocolRun, options: ProtocolRunOptions): Gener
   }
   options.instruments?.end(builtProtocol.name, world);
   for (const recorder of recorders) recorder.end?.(world);
+}
+
+/**
+ * Simulates a run's protocol again in a changed world, which nothing of the caller's observes. Yields the fraction done.
+ * @param options what else to record
+ */
+export function* recordFurtherRun(
+  { builtWorld, builtProtocol }: ProtocolRun,
+  world: WorldSpec,
+  options: ProtocolRunOptions = {},
+): Generator<number, ProtocolRun> {
+  const run = startRun({ ...builtWorld, world, recovery: undefined }, builtProtocol, {
+    ...options,
+    omitsFollowedLife: true,
+  });
+  yield* recordRun(run, {});
+  return run;
 }
 
 function listRecorders(recorders: Recorders): readonly Recorder[] {

@@ -17,6 +17,7 @@ import type { SiteNames } from "../site/site-names.ts";
 import type { AssignedTracks } from "../site/track-site.ts";
 import type { EvaluationSetup } from "./evaluation-setup.ts";
 import type { LifePlan } from "./life-plan.ts";
+import type { LifeStage } from "./steady-plan.ts";
 
 /** A scenario's network with everything that protocols and results need. Independent of the protocols. */
 export interface BuiltWorld
@@ -29,6 +30,8 @@ export interface BuiltWorld
   readonly medium: Medium;
   /** Present with `lifetime: followed`. */
   readonly life?: LifePlan;
+  /** Present if currents come from further runs, since faults strike this one at fixed times. */
+  readonly steady?: readonly LifeStage[] | undefined;
   /** The injected faults as drawn, if any. */
   readonly faults?: readonly DrawnFault[];
   /** Per entry of the scenario's `faults`, the nodes that it destroys. */

@@ -10,7 +10,7 @@ import type { HalfCharges } from "../energy/chance-charge.ts";
 /** Number of equal intervals after the warm-up; a multiple of 10. */
 const INTERVALS = 50;
 const HALF = INTERVALS / 2;
-const BUSIEST_INTERVALS = INTERVALS / 10;
+const TENTH = INTERVALS / 10;
 
 /**
  * Energy drawn by all battery-powered nodes since the start, J. It does not affect the run.
@@ -61,6 +61,7 @@ function ratesBetween(from: Snapshot, to: Snapshot, isCounted = (_node: number) 
 export class EnergyTimeline {
   /** Cumulative energy at the end of the warm-up and of each interval, J. */
   private readonly drawnJ: number[] = [0];
+  private lastTenthStart: Snapshot | undefined;
   /** At the same instants up to the midpoint, then at the end. */
   private readonly snapshots: Snapshot[] = [{ atUs: 0, bytes: 0 }];
 
@@ -72,11 +73,14 @@ export class EnergyTimeline {
     const bounds = Array.from({ length: INTERVALS + 1 }, (_, interval) => ({
       atUs: warmupUs + Math.ceil(((durationUs - warmupUs) * interval) / INTERVALS),
       reached: (world: World) => {
-        const isKept = interval <= HALF || interval === INTERVALS;
+        const startsLastTenth = interval === INTERVALS - TENTH;
+        const isKept = interval <= HALF || interval === INTERVALS || startsLastTenth;
         const chargesC = isKept ? new Float64Array(world.spec.nodes.length) : undefined;
         this.drawnJ[interval] = totalBatteryEnergyJ(world, chargesC);
-        if (chargesC)
-          this.snapshots[Math.min(interval, HALF + 1)] = { atUs: world.kernel.nowUs, bytes: bytesSoFar(), chargesC };
+        if (chargesC === undefined) return;
+        const snapshot = { atUs: world.kernel.nowUs, bytes: bytesSoFar(), chargesC };
+        if (startsLastTenth) this.lastTenthStart = snapshot;
+        else this.snapshots[Math.min(interval, HALF + 1)] = snapshot;
       },
     }));
     return bounds.filter(({ atUs }) => atUs > 0);
@@ -93,7 +97,12 @@ export class EnergyTimeline {
     return [ratesBetween(this.snapshots[0], this.snapshots[HALF]), this.ratesFrom(Infinity)];
   }
 
-  /** A node's charge in those halves; `undefined` if the run has not reached its end. */
+  /** Rates in the last tenth of the measured time. */
+  get lastTenth(): Rates {
+    return ratesBetween(this.lastTenthStart!, this.snapshots[HALF + 1]);
+  }
+
+  /** A node's charge in the two halves; `undefined` if the run has not reached its end. */
   halfChargesOf(node: number): HalfCharges | undefined {
     const [startC = 0, halfC, endC] = [0, HALF, HALF + 1].map((at) => this.snapshots[at]?.chargesC?.[node]);
     return halfC === undefined || endC === undefined ? undefined : [halfC - startC, endC - halfC];
@@ -106,6 +115,6 @@ export class EnergyTimeline {
   /** Energy drawn in the busiest tenth of the intervals. */
   get busiestTenthJ(): number {
     const intervalsJ = this.drawnJ.slice(1).map((endJ, interval) => endJ - this.drawnJ[interval]);
-    return sumOf(intervalsJ.sort((a, b) => b - a).slice(0, BUSIEST_INTERVALS));
+    return sumOf(intervalsJ.sort((a, b) => b - a).slice(0, TENTH));
   }
 }

@@ -79,6 +79,8 @@ export class RunRecord implements Recorder {
   baseline: WarmupTotals = [];
   /** See {@link LifetimeBasis}. It is known once the run has ended. */
   chanceC: LifetimeBasis["chanceC"];
+  /** See {@link LifetimeBasis}. It is set for a steady run. */
+  earlier: LifetimeBasis["earlier"];
   /** Number of leading messages published during the warm-up. */
   warmupMessages = 0;
   transmissions = 0;

@@ -8,7 +8,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { type LifetimeInput, nodeLifetimeDays } from "../energy/battery-lifetime.ts";
-import { lifetimeInput, type WarmupTotals } from "../energy/node-energy.ts";
+import { type LifetimeBasis, lifetimeInput } from "../energy/node-energy.ts";
 import { routingBytesIn } from "./layer-breakdown.ts";
 
 /** A timer that is still slowing down after the warm-up. */
@@ -85,8 +85,8 @@ export class TrickleRecord implements Observer {
    * Takes the cost of an interval from the run and their number from the settings, since the measured time may hold a DIO or none by chance.
    * `undefined` without batteries, and if the first death was observed.
    */
-  estimate(world: World, baseline: WarmupTotals): SlowingTimer | undefined {
-    const lives = this.listLives(world, baseline);
+  estimate(world: World, basis: LifetimeBasis): SlowingTimer | undefined {
+    const lives = this.listLives(world, basis);
     if (lives.length === 0) return undefined;
     const first = lives
       .map((life) => ({ ...life, days: nodeLifetimeDays(life) }))
@@ -98,23 +98,23 @@ export class TrickleRecord implements Observer {
    * Lists each battery's consumption with its DIOs at their long-run rate. Trickle lets only a few nodes send in each interval, and a run
    * of about one interval would charge those for a DIO in every interval of their life.
    */
-  steadyInputs(world: World, baseline: WarmupTotals): readonly LifetimeInput[] {
+  steadyInputs(world: World, basis: LifetimeBasis): readonly LifetimeInput[] {
     const expectedMax = Math.ceil(this.intervalsUntil(world.spec.durationUs) - this.intervalsUntil(this.warmupUs)) + 1;
     // Further broadcasts come from resets of the timer or from a lost route, which are real costs of the settings.
-    return this.listLives(world, baseline).map((life) =>
+    return this.listLives(world, basis).map((life) =>
       this.nodes[life.node].measuredSent > expectedMax ? life : { ...life, drawnC: life.steadyC },
     );
   }
 
   /** Lists each battery's consumption, with its steady value and the expected excess. The list is empty if a death was observed. */
-  private listLives(world: World, baseline: WarmupTotals) {
+  private listLives(world: World, { baseline, earlier }: LifetimeBasis) {
     const { nodes, durationUs } = world.spec;
     const intervals = this.intervalsUntil(durationUs);
     const steadyIntervals = (durationUs - this.warmupUs) / this.maxIntervalUs;
     const excessIntervals = intervals - this.intervalsUntil(this.warmupUs) - steadyIntervals;
     const lives = nodes.flatMap((_, node) => {
       // The chance in the DIOs is removed below, and must not be removed twice.
-      const source = lifetimeInput(world, node, true, { baseline });
+      const source = lifetimeInput(world, node, true, { baseline, earlier });
       if (source === undefined) return [];
       const { sent, totalUs, measuredUs } = this.nodes[node];
       const chargeC = (radioUs: number) => world.ledger.chargeOfC(node, POWER_STATE.transmit, radioUs);

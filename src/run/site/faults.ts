@@ -192,11 +192,37 @@ const MAX_HITS = 10_000_000;
 /** Index of the draw for an occurrence's time. */
 const TIME_DRAW = 0;
 
+/** A fault at a fixed time within the run. It happens once in a life. */
+export interface SingleFault {
+  readonly atUs: number;
+  /** `Infinity` if it is permanent. */
+  readonly untilUs: number;
+  /** Whether it takes nodes or links away. */
+  readonly isLoss: boolean;
+}
+
+/** Selects the single faults that hold in a later part of the life. They never end, and the others are left out. */
+export interface FaultStage {
+  /** The duration of the ordinary run, in which they begin. */
+  readonly ordinaryUs: number;
+  /** They last at least until this time. */
+  readonly untilUs: number;
+  /** They are moved forward to begin by this time. */
+  readonly startedByUs: number;
+}
+
+const lengthUsOf = (fault: FaultSettings): number => ("for" in fault ? fault.for : undefined) ?? Infinity;
+
+function isLoss(fault: FaultSettings): boolean {
+  if (fault.kind === "jammed") return fault.share === 1 && fault.channels === undefined;
+  return fault.kind === "down" || fault.kind === "partition";
+}
+
 /**
  * Draws all faults of a scenario, in time order.
  * @throws SetupError if an entry has no time, occurs too often, or names an invalid region
  */
-export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
+export function buildFaults(scenario: Scenario, world: FaultTargetWorld, stage?: FaultStage) {
   const { settings, readable } = scenario;
   const key = streamKey(world.seed, "faults");
   const length = settings.lifetime?.kind === "followed" ? "lifetime.horizon" : "duration";
@@ -206,8 +232,12 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
   const diagnostics: Diagnostic[] = [];
   const disturbances: Disturbance[] = [];
   const destroyedByEntry = (settings.faults ?? []).map((): number[] => []);
+  const singleFaults: SingleFault[] = [];
+  const struckEntries = new Set<number>();
   let hits = 0;
-  for (const [entry, fault] of (settings.faults ?? []).entries()) {
+  for (const [entry, written] of (settings.faults ?? []).entries()) {
+    const fault = stage === undefined ? written : faultInStage(written, entry, stage, { scenario, world });
+    if (fault === undefined) continue;
     // Beside sensors, the senders of commands have no readings to falsify.
     const needsSensor = fault.kind.startsWith("sensor-") && hasReadings(world);
     const candidates = selectNodes(fault.who, world, ["faults", entry, "who"]).filter(
@@ -231,6 +261,9 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
       if (nodes.length === 0) continue;
       const parts = toWorldFaults(fault, { entry, nodes, atUs, world });
       faults.push(...parts);
+      struckEntries.add(entry);
+      if (fault.at !== undefined && parts.length > 0)
+        singleFaults.push({ atUs, untilUs: atUs + lengthUsOf(fault), isLoss: isLoss(fault) });
       for (const { node, isForGood } of faultsOfKind(parts, "down")) if (isForGood) destroyedByEntry[entry].push(node);
       if (fixed.recovery !== "ignored")
         disturbances.push({ startUs: atUs, endUs: atUs + (("for" in fault && fault.for) || 0), parts });
@@ -254,9 +287,29 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld) {
     faults,
     listDrawn: () => drawn.map((describe) => describe()),
     disturbances,
+    singleFaults,
+    /** The entries that affected a node. */
+    struckEntries,
     destroyedByEntry,
     diagnostics,
   };
+}
+
+/** Returns an entry as it holds in a stage; `undefined` if it has ended before, or begins after the ordinary run. */
+function faultInStage(
+  fault: FaultSettings,
+  entry: number,
+  stage: FaultStage,
+  run: DatedRun,
+): FaultSettings | undefined {
+  if (fault.at === undefined) return fault;
+  const atUs = faultTimeUs(fault.at, entry, run);
+  if (atUs >= stage.ordinaryUs || atUs + lengthUsOf(fault) < stage.untilUs) return undefined;
+  return {
+    ...fault,
+    at: Math.min(atUs, stage.startedByUs),
+    ...("for" in fault && { for: undefined }),
+  } as FaultSettings;
 }
 
 /** An occurrence of a fault from which the network should recover. A permanent one ends when it starts. */

@@ -197,7 +197,7 @@ export class Tabulation {
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
       const { battery } = world.spec.nodes[node];
       const energy = battery && nodeEnergyByState(world, node, record.baseline);
-      const consumption = lifetimeInput(world, node, true, record);
+      const consumption = lifetimeInput(totals.steady.world, node, true, totals.steady.record);
       const parent = isGateway ? undefined : world.network.nextHopToGateway(node);
       this.nodes.push({
         protocol,

@@ -48,7 +48,16 @@ function formatTimeSpan(days: readonly number[]): string {
  * @param shown the settings whose figures are quoted
  */
 export function lifeNotes(study: Study, shown: readonly Arm[]): readonly string[] {
-  return [...followedLifeNotes(shown), ...deathNotes(study, shown), ...downtimeNotes(shown)];
+  return [
+    ...followedLifeNotes(shown),
+    ...singleFaultNotes(study),
+    ...deathNotes(study, shown),
+    ...downtimeNotes(shown),
+  ];
+}
+
+function singleFaultNotes({ diagnostics }: Study): readonly string[] {
+  return diagnostics.flatMap(({ code, text }) => (code === "faults-counted-once" ? text : [])).slice(0, 1);
 }
 
 /** Like dead nodes, those that wait for the sun send nothing and so lose nothing. */

@@ -163,8 +163,6 @@ function summarise([own, baseline]: readonly Side[], seeds: number, recipeFor: R
   if (summary === undefined) throw new Refusal(study.failures.slice(0, 1));
   const compared = before ? withChanges(summary, layOutSummary(decision, comparison), decision, before) : summary;
   const { tables, footnote } = toShortForm({ ...answer, tables: [compared] });
-  // A fault that the user has just injected weighs on the lifetime as if it recurred.
-  const caveats = (answer.diagnostics ?? []).flatMap(({ code, text }) => (code === "faults-recur" ? text : []));
   const best = factorGroups(study, decision, primaryMetric(study))[0]?.best ?? [];
   const rowIds = tables[0].groups.flatMap(({ rows }) => rows.map(({ id }) => id));
   const inTableOrder = best.toSorted((a, b) => rowIds.indexOf(a.arm.protocol) - rowIds.indexOf(b.arm.protocol));
@@ -172,7 +170,7 @@ function summarise([own, baseline]: readonly Side[], seeds: number, recipeFor: R
     ...recipeFor(study.show === written.show ? undefined : study.show),
     site: [`${answer.facts.join(", ")}.`, answer.limits ?? []].flat().join(" "),
     table: tables[0],
-    footnote: [footnote, ...new Set(caveats)].join(" "),
+    footnote,
     warnings: answer.warnings,
     derived: derivedLines(study.derived),
     scenes: inTableOrder.flatMap((summary) => {

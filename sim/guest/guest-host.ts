@@ -3,7 +3,7 @@ import { US_PER_MS } from "../../models/base/units.ts";
 import { POWER_STATE } from "../energy/ledger.ts";
 import { type Address, type Codec, NO_SAMPLE, type StreamId } from "../host.ts";
 import type { IpNetwork } from "../net/ip-network.ts";
-import { RPL_PORT } from "../net/rpl/rpl.ts";
+import { RPL_PORT } from "../net/rpl/messages.ts";
 import { ALL_NODES } from "../net/sixlowpan/address-and-checksum.ts";
 import { ALL_NODES_GROUP, INITIAL_HOP_LIMIT, UDP_PORT_BASE } from "../net/sixlowpan/iphc.ts";
 import type { TcpStack } from "../net/tcp/stack.ts";

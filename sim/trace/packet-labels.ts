@@ -2,7 +2,7 @@
 
 import { DTLS, TLS } from "../../models/security/security-overhead.ts";
 import type { StreamId } from "../host.ts";
-import { rplMessageName } from "../net/rpl/rpl.ts";
+import { rplMessageName } from "../net/rpl/messages.ts";
 import { dtlsHandshakeName } from "../net/security/tls-network.ts";
 import { isTlsHandshake } from "../net/security/tls-stream.ts";
 import { isSingleHop, type Packet } from "../net/sixlowpan/iphc.ts";

@@ -10,7 +10,6 @@
  * it should forward (`rpl_process_hbh`). Our packets have no hop-by-hop option for that check, so the broadcast warns the children.
  */
 
-import { arenaBytes } from "../../../models/base/arena.ts";
 import { type RngKeyArray, uniform } from "../../../models/base/random.ts";
 import type { SendOutcome } from "../../host.ts";
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
@@ -18,174 +17,13 @@ import type { RoutingCallbacks, StochasticLinkLayer } from "../link-layer.ts";
 import type { SlowRadio } from "../medium.ts";
 import type { Routes } from "../routes.ts";
 import { ALL_NODES } from "../sixlowpan/address-and-checksum.ts";
-import { COMPRESSED_BYTES, INITIAL_HOP_LIMIT, type Packet, UDP_PORT_BASE, type UdpPacket } from "../sixlowpan/iphc.ts";
+import { COMPRESSED_BYTES, type Packet } from "../sixlowpan/iphc.ts";
 import type { RplCounters } from "./counters.ts";
+import { createDio, createRplMessage, createRplPacket, isRplPacket, RPL_CODE, readDioRank } from "./messages.ts";
 import { CandidateView, ETX_UNIT, INFINITE_RANK, PATH_COST_MAX, ParentCandidates } from "./parent-candidates.ts";
 import { RPL_DEFAULTS, type RplSettings } from "./settings.ts";
+import { SleepyLeaves } from "./sleepy-leaves.ts";
 import { Trickle } from "./trickle.ts";
-
-// RPL control messages (RFC 6550 §6), with the lengths of Contiki-NG (os/net/routing/rpl-lite/rpl-icmp6.c). They are sent over UDP instead
-// of ICMPv6; a one-byte type field makes the packets equally long.
-
-/** A port that compresses to four bits. */
-export const RPL_PORT = UDP_PORT_BASE + 2;
-
-/** ICMPv6 codes. */
-const RPL_CODE = {
-  /** DIS: solicits the neighbours' ranks. */
-  solicitation: 0,
-  /** DIO: advertises the sender's rank. */
-  information: 1,
-  /** DAO, which reports a node's parent to the gateway, and DAO-ACK. */
-  advertisement: 2,
-  acknowledgement: 3,
-} as const;
-
-/** Length after the ICMPv6 header, by code. A DIO includes configuration and prefix, a DAO target and parent. */
-const BODY_BYTES = [2, 24 + 16 + 32, 4 + 20 + 22, 4];
-/** The rank follows the instance ID and version. */
-const RANK_OFFSET = 1 + 2;
-
-/** Creates a message with a zeroed body. */
-function createRplMessage(code: number): Uint8Array {
-  const message = arenaBytes(1 + BODY_BYTES[code]);
-  message[0] = code;
-  return message;
-}
-
-/**
- * Creates a DIO.
- * @param rank an integer from 0 to 65535
- */
-function createDio(rank: number): Uint8Array {
-  const message = createRplMessage(RPL_CODE.information);
-  message[RANK_OFFSET] = rank >>> 8;
-  message[RANK_OFFSET + 1] = rank;
-  return message;
-}
-
-/** Returns the rank in a DIO. */
-function readDioRank(message: Uint8Array): number {
-  return message[RANK_OFFSET] * 256 + message[RANK_OFFSET + 1];
-}
-
-/** Wraps a message in a packet between two short addresses. */
-function createRplPacket(source: number, destination: number, payload: Uint8Array): UdpPacket {
-  // No spread: every receiver reads these fields, which must lie within the object.
-  return {
-    kind: "udp",
-    source,
-    destination,
-    hopLimit: INITIAL_HOP_LIMIT,
-    sourcePort: RPL_PORT,
-    destinationPort: RPL_PORT,
-    payload,
-  };
-}
-
-/** The name of a control message; `undefined` for other packets. */
-export function rplMessageName(packet: Packet): string | undefined {
-  return isRplPacket(packet) ? `RPL ${["DIS", "DIO", "DAO", "DAO-ACK"][packet.payload[0]]}` : undefined;
-}
-
-/** Whether a packet is one of RPL's control messages. */
-export function isRplPacket(packet: Packet): boolean {
-  return packet.kind === "udp" && packet.destinationPort === RPL_PORT;
-}
-
-// Parent selection of sleepy leaves, which receive no broadcasts. When its parent stops responding or advertises infinite rank, a leaf
-// solicits its neighbours, stays awake for the responses and chooses, as in OpenThread (src/core/thread/mle.cpp). Its routers always listen.
-// Ours may not, so the request is strobed: a router waits for one strobe before it responds, and the leaf for two.
-
-/** OpenThread's kParentRequestRouterTimeout. */
-const PARENT_REQUEST_TIMEOUT_US = 750_000;
-/**
- * A leaf waits as long as its parent has lacked a route, so the back-off doubles: from half of the DIS interval up to
- * OPENTHREAD_CONFIG_MLE_ATTACH_BACKOFF_MAXIMUM_INTERVAL.
- */
-const MAX_BACKOFF_US = 1_200_000_000;
-
-export interface SleepyLeavesParts
-  extends Pick<RplParts, "kernel" | "routes" | "settings" | "counters" | "batteryLeft"> {
-  readonly nodes: number;
-  readonly radio: Pick<StochasticLinkLayer, "seekParent" | "changeParent" | "strobeUsAt" | "signalStrengthDbm">;
-  readonly linkCost: (from: number, to: number) => number;
-  readonly sendDis: (leaf: number) => void;
-  readonly sendDao: (leaf: number) => void;
-}
-
-class SleepyLeaves {
-  private readonly parts: SleepyLeavesParts;
-  /** Responses received by each searching leaf. */
-  private readonly responses = new Map<number, ParentCandidates>();
-  /** Since when each leaf's parent has lacked a route. */
-  private readonly lostUs = new Map<number, number>();
-  private readonly seekEvent: Float64Array;
-  private readonly chooseKind: number;
-  private readonly seekKind: number;
-
-  constructor(parts: SleepyLeavesParts) {
-    this.parts = parts;
-    this.seekEvent = new Float64Array(parts.nodes).fill(NO_EVENT);
-    this.chooseKind = parts.kernel.register("leaf chooses a parent", (leaf) => this.choose(leaf));
-    this.seekKind = parts.kernel.register("leaf seeks a parent", (leaf) => {
-      if (this.lostUs.has(leaf)) parts.radio.seekParent?.(leaf);
-    });
-  }
-
-  /** Solicits the neighbours, and schedules the choice of a parent. */
-  startParentSearch(leaf: number): void {
-    if (this.responses.has(leaf)) return;
-    const { settings, batteryLeft } = this.parts;
-    this.responses.set(leaf, new ParentCandidates(settings.objective, false, () => batteryLeft(leaf)));
-    this.parts.sendDis(leaf);
-    const strobeUs = this.parts.radio.strobeUsAt?.(leaf) ?? 0;
-    this.parts.kernel.after(2 * strobeUs + PARENT_REQUEST_TIMEOUT_US, leaf, this.chooseKind);
-  }
-
-  handleDio(leaf: number, from: number, rank: number): void {
-    const { kernel, routes, linkCost, radio } = this.parts;
-    this.responses.get(leaf)?.updateRank(from, rank, linkCost(leaf, from), radio.signalStrengthDbm?.(leaf, from));
-    if (from !== routes.nextHopToGateway(leaf)) return;
-    if (rank !== INFINITE_RANK) this.lostUs.delete(leaf);
-    else if (!this.lostUs.has(leaf)) {
-      this.lostUs.set(leaf, kernel.nowUs);
-      this.scheduleSearch(leaf, 0);
-    }
-  }
-
-  nodeDown(leaf: number): void {
-    this.responses.delete(leaf);
-    this.lostUs.delete(leaf);
-  }
-
-  private choose(leaf: number): void {
-    const { kernel, routes, radio, sendDao } = this.parts;
-    const { nowUs } = kernel;
-    const parent = this.responses
-      .get(leaf)
-      ?.chooseParent(undefined, nowUs, (other) => routes.leadsThrough(other, leaf));
-    this.responses.delete(leaf);
-    if (parent !== undefined && parent !== routes.nextHopToGateway(leaf)) {
-      this.lostUs.delete(leaf);
-      routes.turnTo(leaf, parent);
-      radio.changeParent?.(leaf, parent);
-      this.parts.counters.count("parentChanges");
-      sendDao(leaf);
-    }
-    const lostUs = this.lostUs.get(leaf);
-    if (lostUs === undefined) return;
-    const minUs = Math.floor(this.parts.settings.disIntervalUs / 2);
-    this.scheduleSearch(leaf, Math.max(minUs, Math.min(MAX_BACKOFF_US, nowUs - lostUs)));
-  }
-
-  /** Replaces a pending search, since the MAC starts searches too, and each would otherwise repeat for ever. */
-  private scheduleSearch(leaf: number, afterUs: number): void {
-    const { kernel } = this.parts;
-    kernel.cancelIn(this.seekEvent, leaf);
-    kernel.afterInto(this.seekEvent, leaf, afterUs, leaf, this.seekKind);
-  }
-}
 
 /** A larger change of rank resets the Trickle timer (RPL_SIGNIFICANT_CHANGE_THRESHOLD). */
 const SIGNIFICANT_CHANGE = 4 * ETX_UNIT;

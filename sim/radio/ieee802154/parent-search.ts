@@ -3,7 +3,7 @@
  * detaches (mesh_forwarder.cpp, `UpdateNeighborLinkFailures`), stops polling and tries to attach, backing off to every 20 minutes (mle.cpp,
  * `GetAttachStartDelay`).
  * Meanwhile it drops its frames for the old parent, which `Mle::BecomeDetached` invalidates.
- * In each attempt, the network layer solicits parents (`net/rpl/rpl.ts`). It may choose a new one, and a frame from the old one also ends
+ * In each attempt, the network layer solicits parents (`net/rpl/sleepy-leaves.ts`). It may choose a new one, and a frame from the old one also ends
  * the search. With static routes only the old parent can answer: a poll stands in for the parent request, and like that broadcast has no
  * retries. The leaf then listens for the usual time.
  */

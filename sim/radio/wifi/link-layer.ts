@@ -21,7 +21,7 @@ import type { LinkLayerParts } from "../../net/medium.ts";
 import { cachedDatagram, cachedPacket, copyFrame } from "../../net/packet-cache.ts";
 import { deriveNodeKeys } from "../../net/purpose-keys.ts";
 import { type RadioField, radioNeighbours } from "../../net/reachability.ts";
-import { isRplPacket } from "../../net/rpl/rpl.ts";
+import { isRplPacket } from "../../net/rpl/messages.ts";
 import { uncompressedBytes } from "../../net/sixlowpan/iphc.ts";
 import { AccessPointSurvey } from "./access-point-survey.ts";
 import { WifiMac, type WifiMacListener, type WifiTxParameters } from "./mac.ts";

@@ -1,7 +1,7 @@
 /** Finds the bytes of 6LoWPAN frames that only stand in for a length: RPL messages, and the records of TLS and DTLS. */
 import { catchExpected } from "../../../models/base/codec-errors.ts";
 import { TLS } from "../../../models/security/security-overhead.ts";
-import { isRplPacket } from "../../../sim/net/rpl/rpl.ts";
+import { isRplPacket } from "../../../sim/net/rpl/messages.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { decompressWithoutAddresses, type Packet, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import { decodeSegmentUnchecked, TcpError } from "../../../sim/net/tcp/segment.ts";

@@ -2,7 +2,7 @@
 
 import { DTLS, LINK_SECURITY_BYTES, TLS } from "../../../models/security/security-overhead.ts";
 import { PACKET_PURPOSES, type PacketPurpose, type Protocol } from "../../../sim/host.ts";
-import { RPL_PORT } from "../../../sim/net/rpl/rpl.ts";
+import { RPL_PORT } from "../../../sim/net/rpl/messages.ts";
 import { dtlsHandshakeName } from "../../../sim/net/security/tls-network.ts";
 import { isTlsHandshake, startsTlsRecord } from "../../../sim/net/security/tls-stream.ts";
 import { parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";

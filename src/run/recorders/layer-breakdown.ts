@@ -1,7 +1,7 @@
 /** Attributes the bytes and airtime of frames to protocol layers. */
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Protocol } from "../../../sim/host.ts";
-import { RPL_PORT } from "../../../sim/net/rpl/rpl.ts";
+import { RPL_PORT } from "../../../sim/net/rpl/messages.ts";
 import { FRAGN_BYTES, fragmentHeaderBytes, parseFragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { hasIphcDispatch, peekHeader, SixlowpanError } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { World } from "../../../sim/world.ts";

@@ -1,7 +1,7 @@
 // Control traffic of routing protocols is counted in its own layer, not as application data. `routing: known` gives nodes their
 // routes without any traffic; send-all sends every reading.
 import { describe, expect, it } from "vitest";
-import { RPL_PORT } from "../../../sim/net/rpl/rpl.ts";
+import { RPL_PORT } from "../../../sim/net/rpl/messages.ts";
 import { fragment } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { compress, UDP_PORT_BASE } from "../../../sim/net/sixlowpan/iphc.ts";
 import { LayerTally } from "../../../src/run/recorders/layer-breakdown.ts";

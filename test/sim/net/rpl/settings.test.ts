@@ -1,9 +1,10 @@
 /** RPL's objective functions, cold start, Trickle settings and metrics. Node 0 of a graph is its gateway. */
 import * as fc from "fast-check";
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { rplMessageName } from "../../../../sim/net/rpl/messages.ts";
 import { OF0, objectiveCatalogue } from "../../../../sim/net/rpl/objective.ts";
 import { ETX_UNIT, ParentCandidates } from "../../../../sim/net/rpl/parent-candidates.ts";
-import { Rpl, rplMessageName } from "../../../../sim/net/rpl/rpl.ts";
+import { Rpl } from "../../../../sim/net/rpl/rpl.ts";
 import { RPL_DEFAULTS } from "../../../../sim/net/rpl/settings.ts";
 import { Trickle } from "../../../../sim/net/rpl/trickle.ts";
 import { World } from "../../../../sim/world.ts";

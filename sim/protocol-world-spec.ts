@@ -4,6 +4,7 @@ import type { Board } from "../models/board/board.ts";
 import { type ProcessorSleep, withFirmwareCurrents } from "../models/board/mesh-firmware.ts";
 import type { GuestRecord } from "./guest/guest-record.ts";
 import type { Protocol } from "./host.ts";
+import { BATTERY_SETTINGS } from "./net/rpl/settings.ts";
 import { findRadio, type MediumSpec } from "./radio/medium-factory.ts";
 import type { NodeSpec, WorldSpec } from "./world-spec.ts";
 
@@ -11,7 +12,11 @@ import type { NodeSpec, WorldSpec } from "./world-spec.ts";
 const ROUTE_SERVICES = {
   /** Computed once, at no cost. Moving leaves find new parents with RPL's messages. */
   precomputed: { routing: "known" },
+  /** The same, but RPL's messages repair those that break. */
+  repaired: { routing: "repaired" },
   rpl: { routing: "rpl" },
+  /** For relays that move, where the scenario does not ask for RPL. */
+  "battery-rpl": { routing: "rpl", rpl: BATTERY_SETTINGS },
   /** One hop to a gateway, which the link layer finds. */
   star: { routing: "known", hasDirectRoutes: true },
   none: { routing: "known", hasDirectRoutes: true, isUnrouted: true },

@@ -62,8 +62,8 @@ export interface WorldSpec {
   readonly segmentBytes?: number;
   /** Default: none. */
   readonly security?: Security;
-  /** Static precomputed routes (the default), or RPL. */
-  readonly routing?: "known" | "rpl";
+  /** Static precomputed routes (the default), the same with repairs by RPL, or RPL throughout. */
+  readonly routing?: "known" | "repaired" | "rpl";
   /** Default: `RPL_DEFAULTS`. */
   readonly rpl?: RplSettings;
   /** Set if packets go through a gateway as Wi-Fi access point. It implies direct routes. */

@@ -9,12 +9,12 @@ import { withCorruptionFaults } from "./corruption-faults.ts";
 import type { DuplicateFilter } from "./duplicate-filter.ts";
 import { expectedTransmissions } from "./etx-tree.ts";
 import { IpNetwork, type IpNetworkParts } from "./ip-network.ts";
-import { JoiningRoutes } from "./joining-routes.ts";
 import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./link-layer.ts";
 import { type FaultParts, LinkFaults } from "./loss-faults.ts";
 import type { LinkLayerParts, Medium } from "./medium.ts";
 import type { Network, NetworkListener } from "./network.ts";
 import { interceptOwnMacs } from "./own-mac-faults.ts";
+import { PlannedRoutes } from "./planned-routes.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
 import type { Reachability } from "./reachability.ts";
 import { createReplayLayer } from "./replay-faults.ts";
@@ -64,14 +64,15 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   // A moving node may come into range.
   const hasNominalLinks = spec.isUnrouted !== true || movement !== undefined;
   const reachability = isStar ? accessPointLinks(nodes, medium.reachability(), hasNominalLinks) : medium.reachability();
-  // With precomputed routes, only moving leaves run RPL.
+  // With precomputed routes, only moving leaves run RPL, and the others while they repair them.
   const keepsRoute = (node: number) => spec.routing !== "rpl" && movement?.tracks[node] === undefined;
-  const usesRpl =
-    !isStar && (spec.routing === "rpl" || movement !== undefined) && nodes.some(({ isGateway }) => isGateway);
+  const hasRoot = !isStar && nodes.some(({ isGateway }) => isGateway);
+  const usesRpl = hasRoot && (spec.routing === "rpl" || movement !== undefined);
+  const isRepaired = hasRoot && spec.routing === "repaired";
   const hasJoins = faultsOfKind(spec.faults, "join").length > 0;
   const isOneNetwork = usesRpl || hasJoins || movement !== undefined || spec.isUnrouted === true;
   const routes = buildRoutes(nodes, reachability, isOneNetwork);
-  const joining = isStar ? undefined : JoiningRoutes.of(spec.faults, { nodes, medium, routes, keepsRoute });
+  const planned = isStar ? undefined : new PlannedRoutes(spec.faults, { nodes, medium, routes, keepsRoute });
   const clockDriftPpm = (node: number) => nodes[node].clockDriftPpm;
   const nextSampleUs = (node: number) => firstSampleAfterUs(nodes[node].sensor, kernel.nowUs);
   const frameTrace =
@@ -84,13 +85,23 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const hasOwnMacs = linkLayer.phy !== undefined;
   if (hasOwnMacs) interceptOwnMacs(linkLayer, spec.faults, faults?.links, { ...parts, frameTrace });
   const frameFaults = hasOwnMacs ? undefined : spec.faults;
-  const rplCounters = usesRpl ? new RplCounters(kernel, spec.warmupUs) : undefined;
+  const replan = (): void => planned?.replan(kernel.nowUs, linkLayer);
+  const rplCounters = usesRpl || isRepaired ? new RplCounters(kernel, spec.warmupUs) : undefined;
   const rpl = rplCounters
     ? new Rpl({
         kernel,
         routes,
         settings: spec.rpl ?? RPL_DEFAULTS,
         keepsRoute,
+        repair: isRepaired
+          ? {
+              neighboursOf: (node) => reachability.graph.neighbours[node],
+              isUp: (node) => parts.ledger.isUp(node),
+              isCut: (from, to) => faults?.isCut([from, to]) === true,
+              hasLossFault: () => faults?.isCut() === true,
+              replan,
+            }
+          : undefined,
         isMovingLink: (node, parent) => (movement?.tracks[node] ?? movement?.tracks[parent]) !== undefined,
         counters: rplCounters,
         keys: deriveNodeKeys(parts, seed, "routing"),
@@ -104,6 +115,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
         radio: linkLayer,
       })
     : undefined;
+  if (rpl?.repair !== undefined) reportBreaks(spec, faults, rpl);
   const traced = frameTrace?.wrapLinkLayer(linkLayer) ?? linkLayer;
   const replaying = createReplayLayer(traced, frameFaults, parts);
   const recorded = replaying?.linkLayer ?? traced;
@@ -129,9 +141,17 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const recordingReceiver = replaying?.wrapReceiver(faultyReceiver) ?? faultyReceiver;
   const receiver = startBabbling(recordingReceiver, frameFaults, linkLayer, parts);
   const joined = () => {
-    if (spec.routing !== "rpl") joining?.joined(kernel.nowUs, linkLayer);
+    if (spec.routing !== "rpl" && !rpl?.repair?.isUnderWay) replan();
   };
   return { network: tls ?? ip, linkLayer, receiver, rplCounters, joined };
+}
+
+/** Tells RPL of the breaks that it does not see itself. */
+function reportBreaks({ nodes, faults }: WorldSpec, linkFaults: LinkFaults | undefined, rpl: Rpl): void {
+  if (linkFaults !== undefined) linkFaults.frameLost = (from) => rpl.repair!.broke(from);
+  // A node that fails before its boot is never halted.
+  for (const { node, atUs, untilUs = Infinity } of faultsOfKind(faults, "down"))
+    if (atUs <= nodes[node].bootUs && nodes[node].bootUs < untilUs) rpl.nodeDown(node);
 }
 
 /** The time of a series' first sample after `nowUs`, if there is one. */

@@ -30,8 +30,11 @@ export function draftScenario(
   const draft: Draft = { root, written: { ...root }, derived: [], questions: [], deadbands, placeholders: [] };
   if (ofModules.length > 0) return { draft, errors: ofModules };
   expandWrittenSite(draft);
-  if (root.resolved === true)
+  if (root.resolved === true) {
+    // A scenario that was stored without this setting had static routes.
+    root.routing ??= "known";
     return { draft, errors: root.compare === undefined ? takeAsStated(draft) : [STORED_COMPARE] };
+  }
   const site = Site.open(draft, access);
   if (!Array.isArray(site)) {
     applyRules(site);

@@ -3,6 +3,8 @@
 import type { Kernel } from "../../kernel/kernel.ts";
 
 export class RplCounters {
+  /** False until RPL has run, which with `routing: repaired` it may never do. */
+  hasRun = false;
   /** Since the warm-up. Messages count once, at their origin. */
   readonly counts = { dis: 0, dio: 0, unicastDio: 0, dao: 0, parentChanges: 0 };
   /** For each boot without a parent, the time until the node had one; includes the warm-up. */

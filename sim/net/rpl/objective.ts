@@ -35,7 +35,8 @@ export interface Objective {
   readonly moduleName?: string;
 }
 
-const LINK_ETX_MAX = 4;
+/** MRHOF uses no costlier link. */
+export const LINK_ETX_MAX = 4;
 /** A new parent is chosen at once if it is better by this much, or else after being better for this long. */
 const HYSTERESIS = 1.5;
 const HYSTERESIS_US = 600_000_000;

@@ -8,6 +8,7 @@
  * and nodes have exact knowledge of their descendants. The DODAG never expires.
  * Contiki-NG broadcasts no infinite rank when it loses its parent (`rpl_dag_ready_to_advertise`), but returns it to each child whose packet
  * it should forward (`rpl_process_hbh`). Our packets have no hop-by-hop option for that check, so the broadcast warns the children.
+ * With `routing: repaired`, fixed nodes run it only during a repair (`repair-period.ts`).
  */
 
 import { type RngKeyArray, uniform } from "../../../models/base/random.ts";
@@ -20,8 +21,10 @@ import { ALL_NODES } from "../sixlowpan/address-and-checksum.ts";
 import { COMPRESSED_BYTES, type Packet } from "../sixlowpan/iphc.ts";
 import type { RplCounters } from "./counters.ts";
 import { createDio, createRplMessage, createRplPacket, isRplPacket, RPL_CODE, readDioRank } from "./messages.ts";
+import { LINK_ETX_MAX } from "./objective.ts";
 import { CandidateView, ETX_UNIT, INFINITE_RANK, PATH_COST_MAX, ParentCandidates } from "./parent-candidates.ts";
-import { RPL_DEFAULTS, type RplSettings } from "./settings.ts";
+import { type RepairParts, RepairPeriod } from "./repair-period.ts";
+import { REPAIR_SETTINGS, RPL_DEFAULTS, type RplSettings } from "./settings.ts";
 import { SleepyLeaves } from "./sleepy-leaves.ts";
 import { Trickle } from "./trickle.ts";
 
@@ -63,8 +66,10 @@ export interface RplParts {
   /** Whether a node never forwards. */
   readonly isLeaf: (node: number) => boolean;
   readonly hearsBroadcasts: (node: number) => boolean;
-  /** Whether a node keeps its precomputed route, and only answers solicitations. Default: none does. */
+  /** Whether a node keeps its precomputed route, and only answers solicitations, except during a repair. Default: none does. */
   readonly keepsRoute?: (node: number) => boolean;
+  /** Present if precomputed routes are repaired. */
+  readonly repair?: RepairParts | undefined;
   /** Whether an end of a link moves, so that no precomputed route may use it. Default: false. */
   readonly isMovingLink?: (node: number, parent: number) => boolean;
   /** RPL is inactive if the protocol drives the radio. */
@@ -92,7 +97,16 @@ interface RplNodeState {
   /** Whether it has neighbours but no parent, so that its leave timer runs. */
   isLeaving: boolean;
   /** Its latest parent since it booted. */
-  lastParent?: number;
+  lastParent?: number | undefined;
+  /** Whether `candidates` still lacks the neighbours of the precomputed tree. Few nodes need them, so they are entered on first use. */
+  hasUnlistedNeighbours?: boolean;
+}
+
+/** The precomputed routes when a repair began, by node. */
+interface BrokenTree {
+  readonly parents: readonly (number | undefined)[];
+  /** Infinite for a node that cannot be a parent. */
+  readonly ranks: number[];
 }
 
 export class Rpl implements RoutingCallbacks {
@@ -110,6 +124,12 @@ export class Rpl implements RoutingCallbacks {
   private readonly pending: Float64Array;
   private readonly kinds: readonly number[];
   private readonly responseKind: number;
+  /** Present if precomputed routes are repaired. */
+  readonly repair: RepairPeriod | undefined;
+  /** Present during a repair. */
+  private broken: BrokenTree | undefined = undefined;
+  /** Whether some node never has a precomputed route. Otherwise, RPL does nothing at all between repairs. */
+  private readonly isAlwaysOn: boolean;
 
   constructor(parts: RplParts) {
     const { kernel, keys } = parts;
@@ -120,7 +140,13 @@ export class Rpl implements RoutingCallbacks {
     this.drawCounts = new Float64Array(nodes);
     const random = (node: number) => this.random(node);
     const transmit = (node: number, isRedundant: boolean) => this.broadcastDio(node, isRedundant);
-    this.trickle = new Trickle(kernel, nodes, random, transmit, parts.settings.trickle);
+    this.trickle = new Trickle(
+      kernel,
+      nodes,
+      random,
+      transmit,
+      (parts.repair ? REPAIR_SETTINGS : parts.settings).trickle,
+    );
     this.pending = new Float64Array(nodes * TIMERS_PER_NODE).fill(NO_EVENT);
     this.kinds = [
       kernel.register(DIS_TIMER.name, (node) => this.sendDis(node, this.states[node]!)),
@@ -136,13 +162,79 @@ export class Rpl implements RoutingCallbacks {
       sendDis: (leaf) => this.sendToNeighbour(leaf, undefined, createRplMessage(RPL_CODE.solicitation)),
       sendDao: (leaf) => this.sendDao(leaf, this.states[leaf]!),
     });
-    parts.radio.routing = this;
-    parts.radio.parentSought = (leaf) => this.sleepyLeaves.startParentSearch(leaf);
+    this.repair = parts.repair && new RepairPeriod(kernel, parts.repair, () => this.switchRepair());
+    this.isAlwaysOn = this.repair === undefined || this.hasBooted.some((_, node) => !parts.keepsRoute?.(node));
+    this.attachToRadio();
+  }
+
+  private get isOn(): boolean {
+    return this.isAlwaysOn || this.broken !== undefined;
+  }
+
+  private attachToRadio(): void {
+    const { radio, counters } = this.parts;
+    counters.hasRun ||= this.isOn;
+    radio.routing = this.isOn ? this : undefined;
+    radio.parentSought = this.isOn ? (leaf) => this.sleepyLeaves.startParentSearch(leaf) : undefined;
+  }
+
+  /** Whether a node takes part in a repair now. One that never had a route has none to repair. */
+  private repairs(node: number): boolean {
+    const { broken, parts } = this;
+    return (
+      broken !== undefined && parts.keepsRoute!(node) && (parts.isGateway(node) || broken.parents[node] !== undefined)
+    );
+  }
+
+  private keepsRoute(node: number): boolean {
+    return this.parts.keepsRoute?.(node) === true && !this.repairs(node);
+  }
+
+  private isRouter(node: number): boolean {
+    return !this.parts.isLeaf(node) && this.parts.hearsBroadcasts(node);
+  }
+
+  private settingsOf(node: number): RplSettings {
+    return this.repairs(node) ? REPAIR_SETTINGS : this.parts.settings;
+  }
+
+  /** Restarts the fixed nodes when a repair begins or ends. That sends nothing: until a frame fails, they go on as before. */
+  private switchRepair(): void {
+    const { routes, repair, keepsRoute } = this.parts;
+    const nodes = [...this.hasBooted.keys()];
+    this.broken = this.repair!.isUnderWay
+      ? { parents: nodes.map((node) => routes.nextHopToGateway(node)), ranks: [] }
+      : undefined;
+    for (const node of nodes)
+      this.broken?.ranks.push(this.repairs(node) && this.isRouter(node) ? this.initialRank(node) : INFINITE_RANK);
+    if (this.broken === undefined) repair!.replan();
+    this.attachToRadio();
+    for (const node of nodes.filter((node) => keepsRoute!(node) && repair!.isUp(node))) {
+      this.stop(node);
+      this.start(node, true);
+    }
   }
 
   nodeUp(node: number): void {
-    const { isGateway, hearsBroadcasts, routes, settings, batteryLeft } = this.parts;
-    if (this.parts.radio.isDriven === true) return;
+    const isFirst = this.hasBooted[node] === 0;
+    this.hasBooted[node] = 1;
+    this.repair?.routerUp(node);
+    this.start(node, isFirst);
+    const state = this.states[node];
+    if (!isFirst || state === undefined || !this.repairs(node) || !this.parts.hearsBroadcasts(node)) return;
+    // A node that first boots during a repair finds the network as it is.
+    this.advertiseSoon(node, state);
+    const parent = state.lastParent;
+    if (parent === undefined || this.hasBooted[parent] === 0) return;
+    this.updateRank(node, state, parent, this.states[parent]?.rank ?? INFINITE_RANK);
+    this.updateParent(node, state);
+  }
+
+  /** @param hasRoute whether the node starts with its precomputed route */
+  private start(node: number, hasRoute: boolean): void {
+    const { isGateway, hearsBroadcasts, routes, batteryLeft } = this.parts;
+    if (this.parts.radio.isDriven === true || !this.isOn) return;
+    const settings = this.settingsOf(node);
     const rank = isGateway(node) ? ETX_UNIT : INFINITE_RANK;
     const candidates = new ParentCandidates(
       settings.objective,
@@ -162,14 +254,19 @@ export class Rpl implements RoutingCallbacks {
       isLeaving: false,
     };
     this.states[node] = state;
-    const isFirst = this.hasBooted[node] === 0;
-    this.hasBooted[node] = 1;
     if (!hearsBroadcasts(node)) {
-      if (!this.parts.keepsRoute?.(node)) this.scheduleRenewal(node);
+      if (!this.keepsRoute(node)) this.scheduleRenewal(node);
       return;
     }
-    if (this.parts.keepsRoute?.(node)) {
+    if (this.keepsRoute(node)) {
       if (!this.parts.isLeaf(node) && isGateway(routes.gatewayOf(node))) state.rank = this.initialRank(node);
+      return;
+    }
+    if (hasRoute && this.repairs(node)) {
+      state.rank = state.advertisedRank = this.initialRank(node);
+      state.lastParent = routes.nextHopToGateway(node);
+      state.hasUnlistedNeighbours = !isGateway(node);
+      if (this.isRouter(node)) this.trickle.rest(node);
       return;
     }
     if (isGateway(node)) {
@@ -178,7 +275,7 @@ export class Rpl implements RoutingCallbacks {
     }
     this.scheduleProbe(node);
     const parent = routes.nextHopToGateway(node);
-    if (!isFirst || settings.isColdStart || parent === undefined || this.parts.isMovingLink?.(node, parent)) {
+    if (!hasRoute || settings.isColdStart || parent === undefined || this.parts.isMovingLink?.(node, parent)) {
       routes.lose(node);
       this.scheduleDis(node, state);
       return;
@@ -191,7 +288,24 @@ export class Rpl implements RoutingCallbacks {
     if (!this.parts.isLeaf(node)) this.trickle.reset(node);
   }
 
+  /** Gives a node what its neighbours' DIOs would have told it before the repair began. */
+  private listNeighbours(node: number, state: RplNodeState): void {
+    if (!state.hasUnlistedNeighbours) return;
+    state.hasUnlistedNeighbours = false;
+    const { parents, ranks } = this.broken!;
+    for (const other of this.parts.repair!.neighboursOf(node))
+      if (ranks[other] !== INFINITE_RANK && (this.hasBooted[other] === 1 || other === parents[node]))
+        this.updateRank(node, state, other, ranks[other]);
+  }
+
   nodeDown(node: number): void {
+    if (this.isRouter(node) && this.parts.keepsRoute?.(node)) this.repair?.routerDown(node);
+    // It may fail before its first boot.
+    this.hasBooted[node] = 1;
+    this.stop(node);
+  }
+
+  private stop(node: number): void {
     this.states[node] = undefined;
     this.trickle.stop(node);
     this.sleepyLeaves.nodeDown(node);
@@ -221,6 +335,9 @@ export class Rpl implements RoutingCallbacks {
     // Only a known start addresses a neighbour before its first boot. If it never boots, unanswered DAOs start a repair.
     if (outcome === "dropped" || this.hasBooted[to] === 0) return;
     const isDelivered = outcome === "acknowledged" || (outcome === "sent" && this.states[to] !== undefined);
+    // The link estimates of a repair stand for the probes that it does not send, so chance losses leave them at the true ETX.
+    if (this.repairs(node) && this.states[to] !== undefined && !this.parts.repair!.isCut(node, to)) return;
+    this.listNeighbours(node, state);
     const attempts = outcome === "sent" ? undefined : transmissions;
     if (state.candidates.frameEnded(to, isDelivered, this.parts.kernel.nowUs, attempts)) this.updateParent(node, state);
   }
@@ -228,13 +345,14 @@ export class Rpl implements RoutingCallbacks {
   /** Frames sent while out of synchronisation say nothing about links, so their estimates go with the neighbours. */
   synchronisationLost(node: number): void {
     const state = this.states[node];
-    if (state === undefined || this.parts.keepsRoute?.(node)) return;
+    if (state === undefined || this.keepsRoute(node)) return;
+    state.hasUnlistedNeighbours = false;
     state.candidates.clear();
     this.updateParent(node, state);
   }
 
   maySendBeacons(node: number): boolean {
-    return this.states[node]?.rank !== INFINITE_RANK || this.parts.keepsRoute?.(node) === true;
+    return this.states[node]?.rank !== INFINITE_RANK || this.keepsRoute(node);
   }
 
   maxBeaconIntervalUs(node: number): number {
@@ -256,13 +374,15 @@ export class Rpl implements RoutingCallbacks {
     const state = this.states[node];
     if (state === undefined) return;
     const { isGateway, hearsBroadcasts, kernel } = this.parts;
-    const keepsRoute = this.parts.keepsRoute?.(node) === true;
+    const keepsRoute = this.keepsRoute(node);
     if (
       message[0] === RPL_CODE.solicitation &&
       (keepsRoute ? state.rank !== INFINITE_RANK : this.trickle.isRunning(node))
     ) {
       const deafUs = hearsBroadcasts(from) ? 0 : (this.parts.radio.strobeUsAt?.(node) ?? 0);
-      if (hearsBroadcasts(from) && !keepsRoute) this.trickle.reset(node);
+      // A moving leaf gets the same prompt answer during a repair as before.
+      const isPassing = this.repairs(node) && !this.repairs(from);
+      if (hearsBroadcasts(from) && !keepsRoute && !isPassing) this.trickle.reset(node);
       else kernel.after(deafUs + Math.floor(this.random(node) * PARENT_RESPONSE_MAX_US), node, this.responseKind, from);
     }
     if (message[0] === RPL_CODE.advertisement && hearsBroadcasts(from))
@@ -279,8 +399,10 @@ export class Rpl implements RoutingCallbacks {
     this.updateParent(node, state);
   }
 
-  private updateRank(node: number, { candidates }: RplNodeState, from: number, rank: number): void {
+  private updateRank(node: number, state: RplNodeState, from: number, rank: number): void {
     const { radio, counters } = this.parts;
+    const { candidates } = state;
+    this.listNeighbours(node, state);
     const increase = candidates.updateRank(
       from,
       rank,
@@ -297,6 +419,7 @@ export class Rpl implements RoutingCallbacks {
   private updateParent(node: number, state: RplNodeState): void {
     const { kernel, routes, isGateway, counters } = this.parts;
     if (isGateway(node)) return;
+    this.listNeighbours(node, state);
     const oldParent = routes.nextHopToGateway(node);
     const wasUrgent = state.candidates.urgentTarget !== undefined;
     const isDescendant = (other: number) => routes.leadsThrough(other, node);
@@ -366,7 +489,7 @@ export class Rpl implements RoutingCallbacks {
   }
 
   private scheduleDis(node: number, { solicitations }: RplNodeState): void {
-    const { disIntervalUs, disDoublings } = this.parts.settings;
+    const { disIntervalUs, disDoublings } = this.settingsOf(node);
     const meanUs = disIntervalUs * (1 << Math.min(solicitations, disDoublings));
     this.startTimer(node, { ...DIS_TIMER, fromUs: 0.5 * meanUs, toUs: 1.5 * meanUs });
   }
@@ -390,12 +513,12 @@ export class Rpl implements RoutingCallbacks {
 
   /** Repeats until a DAO-ACK arrives. A local repair follows the last transmission at once (`resend_dao`). */
   private sendDao(node: number, state: RplNodeState): void {
-    const { routes, hearsBroadcasts, keepsRoute } = this.parts;
+    const { routes, hearsBroadcasts } = this.parts;
     if (routes.nextHopToGateway(node) === undefined) return;
     const dao = createRplMessage(RPL_CODE.advertisement);
     if (!hearsBroadcasts(node)) {
       // A sleeping leaf asks for no DAO-ACK, which would wait at its parent until the next poll.
-      if (!keepsRoute?.(node)) this.scheduleRenewal(node);
+      if (!this.keepsRoute(node)) this.scheduleRenewal(node);
       this.sendRouted(node, routes.gatewayOf(node), dao);
       return;
     }
@@ -421,7 +544,8 @@ export class Rpl implements RoutingCallbacks {
 
   /** Replaces the pending DAO by the route's renewal, or by none if routes never expire. */
   private scheduleRenewal(node: number): void {
-    const { kernel, settings, hearsBroadcasts } = this.parts;
+    const { kernel, hearsBroadcasts } = this.parts;
+    const settings = this.settingsOf(node);
     if (settings.routeLifetimeUs === undefined) {
       kernel.cancelIn(this.pending, node * TIMERS_PER_NODE + DAO_TIMER.column);
       return;
@@ -433,7 +557,7 @@ export class Rpl implements RoutingCallbacks {
   }
 
   private scheduleProbe(node: number): void {
-    const { probeIntervalUs: meanUs } = this.parts.settings;
+    const { probeIntervalUs: meanUs } = this.settingsOf(node);
     if (meanUs !== undefined) this.startTimer(node, { ...PROBE_TIMER, fromUs: 0.5 * meanUs, toUs: 1.5 * meanUs });
   }
 
@@ -484,7 +608,9 @@ export class Rpl implements RoutingCallbacks {
   }
 
   private linkCost(from: number, to: number): number {
-    return Math.round(Math.min(INFINITE_RANK, ETX_UNIT * this.parts.linkEtx(from, to)));
+    // A repair never refuses the link of a precomputed route, however poor that is.
+    const costMax = this.repairs(from) && this.broken!.parents[from] === to ? LINK_ETX_MAX * ETX_UNIT : INFINITE_RANK;
+    return Math.round(Math.min(costMax, ETX_UNIT * this.parts.linkEtx(from, to)));
   }
 
   private random(node: number): number {

@@ -9,6 +9,8 @@ export interface TrickleSettings {
   readonly doublings: number;
   /** 0 disables suppression. */
   readonly redundancy: number;
+  /** Whether a timer falls silent after its longest interval, instead of repeating it. */
+  readonly rests?: true;
 }
 
 export interface RplSettings {
@@ -37,4 +39,22 @@ export const RPL_DEFAULTS: RplSettings = {
   disIntervalUs: 30_000_000,
   disDoublings: 0,
   routeLifetimeUs: 1_800_000_000,
+};
+
+/** For moving relays under `routing: repaired`: slow timers that spare batteries, all within Contiki-NG's ranges. Our choice. */
+export const BATTERY_SETTINGS: RplSettings = {
+  ...RPL_DEFAULTS,
+  trickle: { minIntervalUs: 16_384_000, doublings: 10, redundancy: 1 },
+  probeIntervalUs: 3_600_000_000,
+  disIntervalUs: 128_000_000,
+  routeLifetimeUs: 15_240_000_000,
+};
+
+/** For fixed nodes under `routing: repaired`. Nothing is periodic, so that a repair ends. Our choice. */
+export const REPAIR_SETTINGS: RplSettings = {
+  ...BATTERY_SETTINGS,
+  trickle: { ...BATTERY_SETTINGS.trickle, doublings: 4, rests: true },
+  probeIntervalUs: undefined,
+  disDoublings: 4,
+  routeLifetimeUs: undefined,
 };

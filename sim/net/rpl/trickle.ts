@@ -52,6 +52,12 @@ export class Trickle {
     if (this.intervalUs[node] !== minIntervalUs) this.beginInterval(node, minIntervalUs);
   }
 
+  /** Stays silent until a reset, but counts as running. */
+  rest(node: number): void {
+    this.kernel.cancelIn(this.pending, node);
+    this.intervalUs[node] = Infinity;
+  }
+
   countConsistent(node: number): void {
     this.received[node]++;
   }
@@ -70,10 +76,12 @@ export class Trickle {
   }
 
   private onTimer(node: number): void {
-    const { minIntervalUs, doublings, redundancy } = this.settings;
+    const { minIntervalUs, doublings, redundancy, rests } = this.settings;
     const remainingUs = this.remainingUs[node];
     if (remainingUs === 0) {
-      this.beginInterval(node, Math.min(minIntervalUs * (1 << doublings), 2 * this.intervalUs[node]));
+      const maxIntervalUs = minIntervalUs * (1 << doublings);
+      if (rests && this.intervalUs[node] === maxIntervalUs) this.rest(node);
+      else this.beginInterval(node, Math.min(maxIntervalUs, 2 * this.intervalUs[node]));
       return;
     }
     this.remainingUs[node] = 0;

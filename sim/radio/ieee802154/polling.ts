@@ -193,7 +193,7 @@ export class Polling implements DataListener {
     this.indirect.removeLeaf(leaf);
     this.parentOf[leaf] = parent;
     this.search.end(leaf);
-    this.start(leaf);
+    if (this.parts.air.mode[leaf] !== RADIO_MODE.down) this.start(leaf);
   }
 
   deliver(receiver: number, frame: Uint8Array, from: number): void {

@@ -22,4 +22,4 @@ export {
   type VariedArm,
   type VariedRun,
 } from "./run-variations.ts";
-export { findUntested, hasRoutesStaticByDefault, STATIC_ROUTES } from "./untested.ts";
+export { findUntested } from "./untested.ts";

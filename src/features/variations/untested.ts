@@ -3,14 +3,11 @@
 import type { DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { SetupError } from "../../run/base/setup-error.ts";
 import { findUnusedSettings } from "../../run/checks/unused-settings.ts";
-import type { BuiltProtocol } from "../../run/plan/built-protocol.ts";
-import { needsRoutes } from "../../run/plan/network-plan.ts";
-import { type BuiltScenario, build, networkOf } from "../../run/setup/build.ts";
+import { build } from "../../run/setup/build.ts";
 import type { FileTexts } from "../../run/site/file-texts.ts";
-import { breaksRoutes } from "../../run/site/relay-loss.ts";
-import { isWithin, scenarioOfProtocols } from "../../scenario/network-overrides.ts";
+import { isWithin } from "../../scenario/network-overrides.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
-import { type Condition, losesRelay } from "./conditions.ts";
+import type { Condition } from "./conditions.ts";
 import { faultsOf } from "./run-variations.ts";
 
 type Untested = Required<Pick<Condition, "leftOut" | "remedy">>;
@@ -30,22 +27,14 @@ const UNSTRUCK: { readonly [code in DiagnosticCode]?: Untested } = {
 
 const UNREAD_REMEDY = "Let it change a setting that the site uses.";
 
-/** The reason for a condition that destroys a relay or gateway. */
-export const STATIC_ROUTES: Untested = {
-  leftOut: "routes are static by default, which would bar every protocol that needs them",
-  remedy: "Write `routing: rpl` to repair them, or `routing: known` to test static ones.",
-};
-
 /**
  * Says why a condition would not be tested, if it would not.
  * @param open loads the scenario under the condition, with all protocols
- * @param plain the scenario without the condition, which writes out the routing that it inherits
  */
 export function findUntested(
   { changes, faults = [] }: Condition,
   seeds: readonly string[],
   open: (seed: string) => { readonly scenario: Scenario; readonly text: FileTexts },
-  plain: Scenario,
 ): Untested | undefined {
   const paths = Object.keys(changes);
   const { scenario } = open(seeds[0]);
@@ -70,12 +59,7 @@ export function findUntested(
         if (warning === undefined) unstruck.delete(entry);
         else unstruck.set(entry, UNSTRUCK[warning.code]);
       }
-      if (unstruck.size > 0) continue;
-      const unrepaired = findStaticByDefault({ ...built, scenario: "routing" in changes ? built.scenario : plain });
-      if (unrepaired.length === 0) return undefined;
-      if (losesRelay(faults) || unrepaired.some((protocol) => losesRoute(built, protocol, first))) return STATIC_ROUTES;
-      // With another seed, a destroyed node may lie on a route.
-      if (!built.destroyedByEntry?.slice(first).some((nodes) => nodes.length > 0)) return undefined;
+      if (unstruck.size === 0) return undefined;
     }
   } catch (error) {
     // The runs then fail, and report the cause.
@@ -83,26 +67,6 @@ export function findUntested(
     throw error;
   }
   return unstruck.values().next().value;
-}
-
-/** Whether a protocol has routes that are never repaired, although the scenario does not ask for that. */
-export function hasRoutesStaticByDefault(built: BuiltScenario): boolean {
-  return findStaticByDefault(built).length > 0;
-}
-
-function findStaticByDefault({ scenario, protocols }: BuiltScenario): BuiltProtocol[] {
-  return protocols.filter(
-    ({ name, protocol }) =>
-      protocol.routes === "precomputed" && scenarioOfProtocols(scenario, [name]).written.routing === undefined,
-  );
-}
-
-/** Whether the faults from entry `first` on destroy a node on a route that a protocol uses. */
-function losesRoute(built: BuiltScenario, { name, protocol }: BuiltProtocol, first: number): boolean {
-  // RPL cannot run below a protocol that sends its own frames.
-  if (protocol.usesPhy || protocol.drivesRadio) return false;
-  const { world, medium, destroyedByEntry = [] } = networkOf(built, name);
-  return needsRoutes(protocol, medium) && breaksRoutes(world, new Set(destroyedByEntry.slice(first).flat()));
 }
 
 function unread(path: string, reason: string): Untested {

@@ -25,7 +25,6 @@ import { deriveLink, deriveNetworkMode } from "./network.ts";
 import { derivePhaseRounds, deriveSteering } from "./phase-lock.ts";
 import { deriveQueues } from "./queue.ts";
 import { takeRoles } from "./roles.ts";
-import { askRouting } from "./routing.ts";
 import { askSignals } from "./signals.ts";
 import { askSky } from "./sky.ts";
 import { deriveTestAlarms, deriveTestTime } from "./test-alarms.ts";
@@ -48,7 +47,6 @@ const RULES: readonly Rule[] = [
   askDuration,
   askEnvironment,
   askListening,
-  askRouting,
   askSky,
   askFarReadings,
   askSignals,
@@ -68,7 +66,7 @@ const RULES: readonly Rule[] = [
   deriveAlignedTexts,
   deriveVectors,
   (site) => site.rewrite((root) => site.refuse(...fitThresholds(root, site.draft.deadbands, false))),
-  // The length of the start-up, and whether RPL can run, depend on the radio's mode.
+  // The length of the start-up depends on the radio's mode.
   deriveNetworkMode,
   deriveWarmup,
   deriveTestTime,

@@ -131,7 +131,7 @@ function sharedRules(settings: Settings, rows: readonly Row[]): InactiveRule[] {
       ["channel.correlationDistance"],
       "there is no shadowing (channel.pathLoss.shadowing)",
     ],
-    [routing !== "rpl", ["rpl"], "routes are static; set routing: rpl"],
+    [routing !== "rpl", ["rpl"], "it applies only to routing: rpl"],
     [
       !rows.some(reportsChanges),
       ["reporting.apart"],
@@ -182,7 +182,7 @@ function topologyRules({ topology, radio, nodes, channel }: Settings): InactiveR
 function radioRules(settings: Settings, rows: readonly Row[]): readonly InactiveRule[] {
   const { radio, routing, security } = settings;
   const serverUsers = rows.filter(usesLorawan).length;
-  const areAll = (test: (row: Row) => boolean | undefined) => routing === "known" && rows.every(test);
+  const areAll = (test: (row: Row) => boolean | undefined) => routing !== "rpl" && rows.every(test);
   const isIp = ({ route }: Row) => route === "ip";
   const isRelayed = (row: Row) => row.profile.transport === "relayed" && !isIp(row);
   const floods = (row: Row) => isRelayed(row) && row.route === "flood";

@@ -39,7 +39,7 @@ export function ownMacWarnings(
   const paths = [
     ...(findRadio(radio.kind)?.macSettings?.(radio) ?? []).map((path) => `radio.${path}`),
     ...(security === "none" ? [] : ["security"]),
-    ...(routing === "known" ? [] : ["routing", "rpl"]),
+    ...(routing === "rpl" ? ["routing", "rpl"] : []),
     "nodes.segmentSize",
   ].filter((path) => isWritten(scenario, path.split(".")));
   if (paths.length === 0) return [];

@@ -110,7 +110,10 @@ const RULES: { readonly [need in MetricNeed]: NeedRule } = {
     remedy: "Write nodes.mobility",
   },
   rpl: {
-    mayBeMet: (settings) => listNetworks(settings).some(({ routing }) => routing === "rpl"),
+    mayBeMet: (settings) =>
+      listNetworks(settings).some(
+        ({ routing }) => routing === "rpl" || (routing === "repaired" && settings.faults !== undefined),
+      ) || findMobility(settings.nodes) !== undefined,
     noun: "RPL",
     remedy: "Write routing: rpl",
   },

@@ -1,3 +1,4 @@
+import { adaptWorldToProtocol } from "../../../sim/protocol-world-spec.ts";
 import { ServiceRecord } from "../life/service-record.ts";
 import type { RecoveryMeter } from "../metrics/fault-recovery.ts";
 import type { BuiltProtocol } from "../plan/built-protocol.ts";
@@ -91,6 +92,8 @@ export function createRecorders(plan: RunPlan, options: ProtocolRunOptions): Rec
   const coherence = new CoherenceRecord(nodes.length, (atUs) => guard.isSplit(atUs));
   const alignment = new AlignmentRecord(nodes.length, record.gateways);
   const names = nodes.map(({ name }) => name);
+  // Moving relays run RPL, although the scenario does not ask for it.
+  const routedSpec = spec.routing === "rpl" ? spec : adaptWorldToProtocol(spec, protocol);
   const radios = new RadioRecord();
   return {
     record,
@@ -110,7 +113,8 @@ export function createRecorders(plan: RunPlan, options: ProtocolRunOptions): Rec
     airtime: hasSensors ? undefined : new AirtimeRecord(nodes.length, warmupUs),
     payload: hasSensors ? undefined : new PayloadRecord(spec, protocol),
     relays: new RelayRecord(nodes, protocol.usesLorawan !== true),
-    trickle: plan.lifePlan === undefined ? observeTrickle(spec, options.onSearchFigures !== undefined) : undefined,
+    trickle:
+      plan.lifePlan === undefined ? observeTrickle(routedSpec, options.onSearchFigures !== undefined) : undefined,
     texts: observeTexts(spec, builtProtocol),
     observation,
     overload: options.onLoad && watchOverload(record, radios, options.onLoad),

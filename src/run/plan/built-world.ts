@@ -34,8 +34,6 @@ export interface BuiltWorld
   readonly steady?: readonly LifeStage[] | undefined;
   /** The injected faults as drawn, if any. */
   readonly faults?: readonly DrawnFault[];
-  /** Per entry of the scenario's `faults`, the nodes that it destroys. */
-  readonly destroyedByEntry?: readonly (readonly number[])[];
   /** Present if a fault ends in the measured time. */
   readonly recovery?: RecoveryPlan | undefined;
   /** Limits for checked runs. */

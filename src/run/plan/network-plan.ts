@@ -4,6 +4,7 @@
  */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { ADDRESS_MAX } from "../../../sim/net/sixlowpan/address-and-checksum.ts";
 import type { RouteService } from "../../../sim/protocol-world-spec.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import { SetupError } from "../base/setup-error.ts";
@@ -45,18 +46,21 @@ export function planRouting(
   if (spec.usesAccessPoints || medium.isStar || (hasNoRelays && (gateways === 1 || medium.findsGateways)))
     return plan("star");
 
-  if (routing !== "rpl" && movement === undefined) return plan("precomputed");
+  const canSearch = medium.carriesPackets !== false;
+  const isRepaired =
+    routing === "repaired" && canSearch && needsRoutes(protocol, medium) && nodes.length <= ADDRESS_MAX;
+  const fixed = plan(isRepaired ? "repaired" : "precomputed");
+  if (routing !== "rpl" && movement === undefined) return fixed;
   if (!needsRoutes(protocol, medium)) return plan("none");
   if (routing === "rpl") return plan("rpl");
 
-  const canSearch = medium.carriesPackets !== false;
   const findsOwnParent = (node: number) =>
     canSearch && (nodes[node].isLeaf || medium.hearsBroadcasts?.(node) === false);
   const relay = nodes.find((_, node) => movement!.tracks[node] && !findsOwnParent(node));
   if (relay === undefined)
     return {
-      ...plan("precomputed"),
-      notes: ["Relays keep their precomputed routes. Moving leaves find new parents with RPL's messages."],
+      ...fixed,
+      notes: ["Relays have precomputed routes. Moving leaves find new parents with RPL's messages."],
     };
   if (protocol.needs === undefined) {
     const warning = diagnose(
@@ -66,12 +70,17 @@ export function planRouting(
     );
     return { ...plan("none"), diagnostics: [warning] };
   }
+  if (isRepaired)
+    return {
+      ...plan("battery-rpl"),
+      notes: ["Relays move, so it runs RPL, with slow timers for batteries. To set the timers, write routing: rpl."],
+    };
   throw new SetupError(
     ["routing"],
     `precomputed routes for ${name}, while ${relay.name} moves${canSearch && !relay.isGateway ? " and may relay" : ""}`,
     "routes that the nodes pay to maintain",
     canSearch
-      ? `write routing: rpl, or move only leaves (nodes.mains, nodes.relays)${medium.slow ? ", or use lorawan" : ""}`
+      ? `remove routing: known, or move only leaves (nodes.mains, nodes.relays)${medium.slow ? ", or use lorawan" : ""}`
       : `this radio cannot run RPL: write protocols.${name}.route: flood`,
   );
 }

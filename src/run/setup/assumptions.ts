@@ -91,11 +91,13 @@ function describeCharging(nodes: WorldSpec["nodes"]): readonly string[] {
 }
 
 const ROUTING_NOTES = {
+  repaired:
+    "Routes to and from the gateway (least expected transmissions) are known from the start and cost nothing, which favours protocols that need them. Where one breaks, nodes repair it with RPL's messages, and pay for those.",
   known:
     "Routes to and from the gateway (least expected transmissions) are known from the start and cost nothing, which favours protocols that need them.",
   rpl: "Routes to and from the gateway (least expected transmissions) are known at the start. Where a parent fails, nodes find another as in RPL, with the messages and timers of Contiki-NG; only protocols that use routes pay for them. A gateway learns a new route immediately.",
   moving:
-    "Where a protocol needs multi-hop routes, moving nodes boot without one, except sleeping leaves, and find parents as in RPL. Contiki-NG's timers are not tuned for movement, which favours floods. A gateway learns a new route immediately.",
+    "Where a protocol needs multi-hop routes, moving nodes boot without one, except sleeping leaves, and find parents as in RPL. RPL's timers are not tuned for movement, which favours floods. A gateway learns a new route immediately.",
   coldRpl:
     "Nodes boot without a route, except sleeping leaves, and find a parent as in RPL, with the messages and timers of Contiki-NG; only protocols that use routes pay for them. A link's estimate starts at its true ETX. A gateway learns a new route immediately.",
 } as const;

@@ -231,7 +231,6 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld, stage?:
   const drawn: (() => DrawnFault)[] = [];
   const diagnostics: Diagnostic[] = [];
   const disturbances: Disturbance[] = [];
-  const destroyedByEntry = (settings.faults ?? []).map((): number[] => []);
   const singleFaults: SingleFault[] = [];
   const struckEntries = new Set<number>();
   let hits = 0;
@@ -264,7 +263,6 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld, stage?:
       struckEntries.add(entry);
       if (fault.at !== undefined && parts.length > 0)
         singleFaults.push({ atUs, untilUs: atUs + lengthUsOf(fault), isLoss: isLoss(fault) });
-      for (const { node, isForGood } of faultsOfKind(parts, "down")) if (isForGood) destroyedByEntry[entry].push(node);
       if (fixed.recovery !== "ignored")
         disturbances.push({ startUs: atUs, endUs: atUs + (("for" in fault && fault.for) || 0), parts });
       const who = () => nodes.map((node) => world.nodes[node].name);
@@ -290,7 +288,6 @@ export function buildFaults(scenario: Scenario, world: FaultTargetWorld, stage?:
     singleFaults,
     /** The entries that affected a node. */
     struckEntries,
-    destroyedByEntry,
     diagnostics,
   };
 }

@@ -63,16 +63,6 @@ export function isMainRelayDestroyed({ nodes, medium }: Pick<WorldSpec, "nodes" 
   );
 }
 
-/** Whether the loss of some relays or gateways breaks a surviving node's route, while a gateway remains to which it might be repaired. */
-export function breaksRoutes({ nodes, medium, movement }: WorldSpec, lost: ReadonlySet<number>): boolean {
-  const survives = (node: number): boolean => nodes[node].destroyedUs === undefined;
-  if (lost.size === 0 || !nodes.some(({ isGateway }, node) => isGateway && survives(node))) return false;
-  // A moving node finds its own parent.
-  return routingTree({ nodes, medium }).parents.some(
-    (parent, node) => lost.has(parent) && survives(node) && !movement?.tracks[node],
-  );
-}
-
 export function relayLoss({ nodes, medium, routing }: Pick<WorldSpec, "nodes" | "medium" | "routing">): RelayLoss {
   const { parents, without } = routingTree({ nodes, medium });
   const descendants = descendantCounts(parents);
@@ -85,6 +75,6 @@ export function relayLoss({ nodes, medium, routing }: Pick<WorldSpec, "nodes" | 
     vital: relays.filter((relay) => strandedBy(relay) > 0).length,
     behind: main === undefined ? 0 : descendants[main],
     stranded: main === undefined ? 0 : strandedBy(main),
-    isRepaired: routing === "rpl",
+    isRepaired: routing === "rpl" || routing === "repaired",
   };
 }

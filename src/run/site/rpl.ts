@@ -5,8 +5,8 @@ import type { Settings } from "../../scenario/resolved.ts";
 
 /** Converts a scenario's `routing` and `rpl` to the engine's settings. */
 export function resolveRouting({ routing, rpl }: Settings): Pick<WorldSpec, "routing" | "rpl"> {
-  if (routing !== "rpl") return {};
-  if (rpl === undefined) return { routing };
+  if (routing === "known") return {};
+  if (routing === "repaired" || rpl === undefined) return { routing };
   const trickle = { minIntervalUs: rpl.minInterval, doublings: rpl.doublings, redundancy: rpl.redundancy };
   return {
     routing,

@@ -68,7 +68,7 @@ function placeholderOf(key: string, member: Parameter, tolerance: unknown): unkn
 }
 
 /** Whether RPL can run in this network for one of these kinds of protocol. Those that need no routes run without it anyway. */
-export function offersRpl({ radio, nodes, topology }: FreeSettings, kinds: readonly string[]): boolean {
+function offersRpl({ radio, nodes, topology }: FreeSettings, kinds: readonly string[]): boolean {
   if (!isSettings(nodes) || nodes.gateways === 0) return false;
   const model = findRadio(kindOf("link", radio));
   if (model?.needsAccessPoint) return (nodes.mains ?? "none") !== "none" && !kinds.every(usesBroker);

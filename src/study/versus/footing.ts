@@ -96,7 +96,7 @@ export function findUnlike(a: ArmFooting, b: ArmFooting, advantage?: number): re
     txPowerDbm: true,
     spreadingFactor: true,
     security: true,
-    routing: [a, b].every(({ routing }) => routing === "rpl" || routing === "precomputed"),
+    routing: [a, b].every(({ routing }) => routing === "rpl" || routing === "repaired" || routing === "precomputed"),
     usableShare: factorOf("usableShare") > SHARE_FACTOR,
   };
   return (Object.keys(isNotable) as (keyof typeof isNotable)[]).filter(

@@ -47,7 +47,8 @@ export function referenceSentence(study: Study): string | undefined {
 export function freeRouteNotes(study: Study, result: RunResult | undefined): readonly string[] {
   const runs = Object.entries(result?.protocols ?? {});
   const floods = runs.filter(([, { routing, metrics }]) => routing === "broadcast" && metrics.forwards > 0);
-  if (floods.length === 0 || runs.every(([, { routing }]) => routing !== "precomputed")) return [];
+  if (floods.length === 0 || runs.every(([, { routing }]) => routing !== "precomputed" && routing !== "repaired"))
+    return [];
   const subject =
     floods.length === 1 ? `${new ArmNames(study).protocol(floods[0][0])} needs` : `${floods.length} protocols need`;
   return [`${subject} no routes; the others get theirs for free.`];

@@ -41,7 +41,7 @@ export function ignoredSettings(
   };
   const applied = [
     ...(settings.security === "none" ? ["security"] : []),
-    ...(settings.routing === "known" ? ["routing"] : []),
+    ...(settings.routing !== "rpl" ? ["routing"] : []),
     ...(isStepped
       ? STEPPED.filter((path) => path !== "topology.link" || settings.topology?.link.kind === "ideal")
       : []),

@@ -6,7 +6,6 @@ import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { build } from "../../../../run/setup/build.ts";
 import { isWithin, overriddenPaths } from "../../../../scenario/network-overrides.ts";
 import { refusingOutOfRange, type Scenario } from "../../../../scenario/resolved.ts";
-import { offersRpl } from "../../../../scenario/tune/tune-defaults.ts";
 import { isInference } from "../../../../study/candidates.ts";
 import type { AdjustableSetting, AdjustableSettings, RunSpec } from "../messages.ts";
 import {
@@ -55,13 +54,8 @@ export function listAdjustableSettings(spec: RunSpec): AdjustableSettings {
   };
 }
 
-function inheritedOverrides({ readable, written, settings, derived }: Scenario): readonly string[] {
-  const kinds = Object.values(settings.protocols).map(({ kind }) => kind);
-  const isRoutingOpen = !written.resolved && written.routing === undefined && offersRpl(readable, kinds);
-  return [
-    ...derived.flatMap(({ path, value }) => (path === "warmup" ? `warmup=${value}` : [])),
-    ...(isRoutingOpen ? [`routing=${settings.routing}`] : []),
-  ];
+function inheritedOverrides({ derived }: Scenario): readonly string[] {
+  return derived.flatMap(({ path, value }) => (path === "warmup" ? `warmup=${value}` : []));
 }
 
 /** Drops a setting that would not reach all protocols and nodes, since some have their own value. */

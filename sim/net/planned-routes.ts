@@ -1,5 +1,5 @@
 /**
- * Static routes in a network that nodes join later. Routes are recomputed at each join, without traffic. A node that has not joined is used
+ * Recomputes precomputed routes, without traffic: when nodes join, and after a repair. A node that has not joined is used
  * as a relay only if there is no other route, which then works once it joins.
  */
 import { faultsOfKind, type JoinFault, type WorldFault } from "../faults/fault.ts";
@@ -8,7 +8,7 @@ import type { StochasticLinkLayer } from "./link-layer.ts";
 import type { Medium } from "./medium.ts";
 import type { Routes, RoutingRole } from "./routes.ts";
 
-interface JoiningRoutesParts {
+interface PlannedRoutesParts {
   readonly nodes: readonly RoutingRole[];
   readonly medium: Medium;
   readonly routes: Routes;
@@ -16,24 +16,19 @@ interface JoiningRoutesParts {
   readonly keepsRoute: (node: number) => boolean;
 }
 
-export class JoiningRoutes {
-  private readonly parts: JoiningRoutesParts;
+export class PlannedRoutes {
+  private readonly parts: PlannedRoutesParts;
   private readonly joins: readonly JoinFault[];
 
-  /** Sets the initial routes; returns `undefined` if no node joins later. */
-  static of(faults: readonly WorldFault[] | undefined, parts: JoiningRoutesParts): JoiningRoutes | undefined {
-    const joins = faultsOfKind(faults, "join");
-    return joins.length === 0 ? undefined : new JoiningRoutes(joins, parts);
-  }
-
-  private constructor(joins: readonly JoinFault[], parts: JoiningRoutesParts) {
+  /** Sets the initial routes, if nodes join later. */
+  constructor(faults: readonly WorldFault[] | undefined, parts: PlannedRoutesParts) {
     this.parts = parts;
-    this.joins = joins;
-    parts.routes.replan(this.parentsAt(Number.NEGATIVE_INFINITY));
+    this.joins = faultsOfKind(faults, "join");
+    if (this.joins.length > 0) parts.routes.replan(this.parentsAt(Number.NEGATIVE_INFINITY));
   }
 
-  /** Lets newly joined nodes relay. A sleepy leaf gets a new parent only if its radio can switch. */
-  joined(nowUs: number, linkLayer: StochasticLinkLayer): void {
+  /** Plans the routes among the nodes that have joined. A sleepy leaf gets a new parent only if its radio can switch. */
+  replan(nowUs: number, linkLayer: StochasticLinkLayer): void {
     const { routes, nodes, medium, keepsRoute } = this.parts;
     const parents = this.parentsAt(nowUs).map((parent, node) =>
       keepsRoute(node) ? parent : (routes.nextHopToGateway(node) ?? NO_PARENT),

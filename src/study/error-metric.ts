@@ -1,6 +1,7 @@
 /** The metric in which the quality of the subscribers' estimates is compared, and when two values count as equal. */
 import { UNKNOWN_SHARE_MAX } from "../run/evaluation/reading-errors.ts";
-import { parseLimits, parseObjective } from "../run/expect/parse-verdict.ts";
+import { parseExpectations } from "../run/expect/parse-expectation.ts";
+import { parseObjective } from "../run/expect/parse-verdict.ts";
 import { ABSOLUTE_ERRORS, findErrorShare, isAbsoluteError } from "../run/metrics/registry.ts";
 import { type Estimate, estimateMetric } from "./estimate.ts";
 import type { Arm, Study } from "./study.ts";
@@ -53,7 +54,7 @@ const isMeasured = ({ arms }: ErrorStudy, metric: string): boolean =>
  */
 export function toShownError(study: ErrorStudy, metric: string): string {
   const { verdict, show = [] } = study;
-  const limited = parseLimits(verdict?.require).flatMap((limit) => limit.metric.paths);
+  const limited = parseExpectations(verdict?.require).flatMap((limit) => limit.metric.paths);
   const namesShare = [parseObjective(verdict?.by)?.metric ?? "", ...limited, ...show].some((path) =>
     ABSOLUTE_ERRORS.has(path),
   );

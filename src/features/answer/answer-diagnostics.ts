@@ -10,7 +10,7 @@ import { formatShare } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { type Answer, section } from "../../../reports/answer/answer.ts";
 import { withLevelsForQuestion } from "../../run/diagnoses/relevance.ts";
-import { parseLimits } from "../../run/expect/parse-verdict.ts";
+import { parseExpectations } from "../../run/expect/parse-expectation.ts";
 import { DOWNTIME, HIGHEST_CURRENT, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import {
   bestReliability,
@@ -80,7 +80,7 @@ const LATER_CHECKS = [
 ] as const;
 
 function outdatedLimitWarnings({ arms, verdict }: Study): Diagnostic[] {
-  const limited = parseLimits(verdict?.require).flatMap(({ metric }) => metric.paths);
+  const limited = parseExpectations(verdict?.require).flatMap(({ metric }) => metric.paths);
   const has = (metric: string): boolean => arms.some((arm) => estimateMetric(arm, metric, "none"));
   return LATER_CHECKS.filter(([metric, later]) => limited.includes(metric) && has(metric) && !has(later)).map(
     ([, metric, gap]) =>

@@ -8,10 +8,8 @@ import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
 import type { VerdictSettings } from "../result/result.ts";
 import {
   contextError,
-  type Expectation,
   type ExpectationError,
   groupError,
-  parseExpectations,
   readExpectation,
   SEED_SHARE_SUFFIX,
 } from "./parse-expectation.ts";
@@ -100,14 +98,6 @@ export function verdictErrors(
     return error === undefined ? [] : { ...error, path: ["require", index] };
   });
   return [...(objectiveError ? [{ ...objectiveError, path: ["by"] }] : []), ...limitErrors];
-}
-
-/**
- * Parses limits that were validated when their scenario was loaded.
- * @throws {QuestionError} for a stored one that cannot be read
- */
-export function parseLimits(texts: readonly string[] = []): readonly Expectation[] {
-  return parseExpectations(texts);
 }
 
 function limitError(

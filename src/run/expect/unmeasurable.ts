@@ -7,7 +7,8 @@ import type { Settings } from "../../scenario/resolved.ts";
 import type { MetricNeed } from "../base/metric-types.ts";
 import { neededFor } from "../metrics/registry.ts";
 import { findMobility } from "../site/movement.ts";
-import { parseLimits, parseObjective } from "./parse-verdict.ts";
+import { parseExpectations } from "./parse-expectation.ts";
+import { parseObjective } from "./parse-verdict.ts";
 
 interface NeedRule {
   /** False only if the settings rule it out; files and users' models may provide anything. */
@@ -130,7 +131,7 @@ export function unmeasurableWarnings(scenarios: readonly { readonly settings: Se
   const objective = parseObjective(by);
   const entries = [
     ...(objective ? [{ path: "verdict.by", subject: `the objective "${by}"`, metrics: [objective.metric] }] : []),
-    ...parseLimits(require).map(({ text, metric }) => ({
+    ...parseExpectations(require).map(({ text, metric }) => ({
       path: "verdict.require",
       subject: `the limit "${text}"`,
       metrics: metric.paths,

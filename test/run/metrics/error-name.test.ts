@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { toShortForm } from "../../../reports/answer/short-form.ts";
 import { runAnswer } from "../../../src/features/answer/index.ts";
 import { buildOutput } from "../../../src/features/plot/output.ts";
-import { parseLimits } from "../../../src/run/expect/parse-verdict.ts";
+import { parseExpectations } from "../../../src/run/expect/parse-expectation.ts";
 import { findMetric } from "../../../src/run/metrics/registry.ts";
 import { withFormerError } from "../../../src/run/store/former-error.ts";
 import { poseQuestion } from "../../../src/study/conclusion/question.ts";
@@ -77,5 +77,5 @@ it.each([
   ["error <= 3 °C", "rmse"],
   ["rmse <= 3 %", "rmse"],
 ])("the limit %s bounds %s", (limit, metric) => {
-  expect(parseLimits([limit])[0].metric.paths).toEqual([metric]);
+  expect(parseExpectations([limit])[0].metric.paths).toEqual([metric]);
 });

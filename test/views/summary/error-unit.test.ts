@@ -4,7 +4,7 @@ import { toShortForm } from "../../../reports/answer/short-form.ts";
 import { runAnswer } from "../../../src/features/answer/index.ts";
 import { parseTarget } from "../../../src/features/plot/layout.ts";
 import { loadScenario } from "../../../src/index.ts";
-import { parseLimits } from "../../../src/run/expect/parse-verdict.ts";
+import { parseExpectations } from "../../../src/run/expect/parse-expectation.ts";
 import { ABSOLUTE_ERRORS, namesOfMetric } from "../../../src/run/metrics/registry.ts";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
 import { chooseErrorMetric } from "../../../src/study/error-metric.ts";
@@ -105,7 +105,7 @@ describe.each(
   ])("is accepted as the remedy writes it: %s, %s", (written, amount, metric) => {
     const limit = `${written} <= ${amount}`;
     for (const question of asking(limit)) loadScenario({ ...SITE, ...question });
-    expect(parseLimits([limit])[0].metric.paths).toEqual([metric]);
+    expect(parseExpectations([limit])[0].metric.paths).toEqual([metric]);
     expect(parseTarget(`${written}=${amount}`, { sensorUnit: "°C" })).toEqual({ metric, value: 0.5 });
   });
 

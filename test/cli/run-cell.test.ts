@@ -64,7 +64,7 @@ describe("run --cell", () => {
   it("fails if a digest differs, and names changed code as the cause", async () => {
     cpSync(join(temporary.folder, "out"), join(temporary.folder, "drifted"), { recursive: true });
     const store = await SweepStore.open(join(temporary.folder, "drifted/results.sqlite"));
-    store.statement("UPDATE results SET digest = 'feedface'").run();
+    store.statement("UPDATE results SET digest = 'feedface', sum = NULL").run();
     const same = await called("run", "./drifted", ...CELL);
     expect(same).toMatchObject({ code: 1, stderr: expect.stringMatching(/feedface.*deterministic/s) });
     // Marks the results as written by other simulator code.
@@ -145,7 +145,7 @@ describe("explain --cell", () => {
     cpSync(join(temporary.folder, "out"), join(temporary.folder, name), { recursive: true });
     expect(await called("explain", `./${name}`, ...CELL, ...words)).toMatchObject({ code: 0 });
     const store = await SweepStore.open(join(temporary.folder, name, "results.sqlite"));
-    store.statement("UPDATE results SET digest = 'feedface'").run();
+    store.statement("UPDATE results SET digest = 'feedface', sum = NULL").run();
     store.close();
     const drifted = await called("explain", `./${name}`, ...CELL, ...words);
     expect(drifted).toMatchObject({ code: 1, stderr: expect.stringContaining("feedface") });

@@ -43,7 +43,7 @@ export function verifyJsonChecksum(text: string, path: string): string {
   return json;
 }
 
-/** Metadata key of the plan's checksum. A trigger deletes it when a version without checksums replans. */
+/** Metadata key of the plan's checksum. */
 const PLAN_SUM = "plan-sum";
 /** Metadata key of the first column names' checksum: `count sum`. */
 const COLUMNS_SUM = "columns-sum";

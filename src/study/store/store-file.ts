@@ -14,10 +14,8 @@ export function openDatabase(path: string): DatabaseSync {
 // killed.
 // `cells` and `cell_arms` hold the current plan; `worlds`, `arms` and `results` outlive it, so nothing is simulated twice.
 
-/** Incremented on incompatible changes. Format 2 has the tables of format 1, but its plan has a grid and leaves cells out. */
+/** Incremented on incompatible changes. Format 2 has the tables of format 1, but its plan may have a grid and leave cells out. */
 export const STORE_FORMAT = 2;
-/** A plan that stores all its cells keeps this format, so that earlier versions can open it. */
-export const FORMAT_WITH_ALL_CELLS = 1;
 
 export const SCHEMA = `
 CREATE TABLE IF NOT EXISTS about (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
@@ -90,14 +88,6 @@ CREATE TABLE IF NOT EXISTS diagnostics (
 
 /** Migration for early versions, which had no checksums. */
 export const SUM_COLUMN = "ALTER TABLE results ADD COLUMN sum INTEGER";
-
-/** Clear a checksum when a version without checksums changes the data. */
-export const SUM_TRIGGERS = `
-CREATE TRIGGER IF NOT EXISTS results_unsummed AFTER UPDATE OF digest, metrics ON results
-  WHEN NEW.sum IS NOT NULL AND NEW.sum IS OLD.sum BEGIN UPDATE results SET sum = NULL WHERE id = NEW.id; END;
-CREATE TRIGGER IF NOT EXISTS plan_unsummed AFTER DELETE ON cells
-  BEGIN DELETE FROM about WHERE name = 'plan-sum'; END;
-`;
 
 /** Relative to the sweep's folder. */
 export const RESULTS_FILE = SWEEP_RESULTS_FILE;

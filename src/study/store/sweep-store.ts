@@ -20,7 +20,7 @@ import { formatPlanIdentity, GRID_KEY, PLAN_KEY, type PlanIdentity } from "./pla
 import { ALL_CELLS, ARMS_IN_RANGE, type CellRange } from "./plan-parts.ts";
 import { storeDiagnostics } from "./run-diagnostics.ts";
 import { type StoreConnection, SweepStoreError } from "./store-connection.ts";
-import { FORMAT_WITH_ALL_CELLS, openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-file.ts";
+import { openDatabase, SCHEMA, STORE_FORMAT, SUM_COLUMN } from "./store-file.ts";
 import { saveWorldInfo } from "./world-facts.ts";
 
 /** `begin` creates the file if needed; `read` requires it and never writes. */
@@ -36,7 +36,7 @@ function openSweepDatabase(path: string, access: StoreAccess): DatabaseSync {
   const db = openDatabase(path);
   try {
     db.exec("PRAGMA busy_timeout = 10000; PRAGMA synchronous = NORMAL;");
-    const format = readFormat(db);
+    const format = Number(db.prepare("PRAGMA user_version").get()!.user_version);
     const isEmpty = db.prepare("SELECT 1 FROM sqlite_master LIMIT 1").get() === undefined;
     if (isEmpty && access === "read")
       throw new SweepStoreError(`${path} holds no results yet: run \`resonance sweep\` again.`);
@@ -50,9 +50,8 @@ function openSweepDatabase(path: string, access: StoreAccess): DatabaseSync {
     if (access === "begin") {
       db.exec(`PRAGMA journal_mode = DELETE; BEGIN IMMEDIATE; ${SCHEMA}`);
       if (!hasChecksums(db)) db.exec(SUM_COLUMN);
-      // Another process may have stored a plan meanwhile.
-      if (readFormat(db) === 0) db.exec(`PRAGMA user_version = ${FORMAT_WITH_ALL_CELLS}`);
-      db.exec(`${SUM_TRIGGERS} COMMIT;`);
+      if (format < STORE_FORMAT) db.exec(`PRAGMA user_version = ${STORE_FORMAT}`);
+      db.exec("COMMIT");
     }
   } catch (error) {
     db.close();
@@ -61,10 +60,6 @@ function openSweepDatabase(path: string, access: StoreAccess): DatabaseSync {
     throw new SweepStoreError(`${path} cannot be used for results: ${(error as Error).message}.`);
   }
   return db;
-}
-
-function readFormat(db: DatabaseSync): number {
-  return Number(db.prepare("PRAGMA user_version").get()!.user_version);
 }
 
 /** Whether the results table has a checksum column; older versions wrote none. */
@@ -143,7 +138,6 @@ export class SweepStore implements StoreConnection {
     this.transaction(() => {
       if (grid === undefined) this.statement("DELETE FROM about WHERE name = ?").run(GRID_KEY);
       else this.note(GRID_KEY, JSON.stringify(grid));
-      this.db.exec(`PRAGMA user_version = ${grid === undefined ? FORMAT_WITH_ALL_CELLS : STORE_FORMAT}`);
       this.note(PLAN_KEY, formatPlanIdentity(planned));
       this.replaceCells(0, cells);
     });

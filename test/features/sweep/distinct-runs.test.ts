@@ -164,13 +164,14 @@ describe("a sweep of three protocols' own axes", () => {
     expect(await rowsIn(merged)).toEqual(await rowsIn(whole));
   });
 
-  it("has format 2 only while its plan leaves cells out", async () => {
+  it("raises the format of an older store before it leaves cells out", async () => {
     const out = join(folder, "formats");
     const format = () => withStore(out, (store) => store.statement("PRAGMA user_version").get().user_version);
+    await sweep({ ...request, set: ["protocols.b.qos=0"] }, out, code, { workers: 1 });
+    expect(await format()).toBe(2);
+    await withStore(out, (store) => store.statement("PRAGMA user_version = 1").run());
     await sweep(request, out, code, { workers: 1 });
     expect(await format()).toBe(2);
-    await sweep({ ...request, set: ["protocols.b.qos=0"] }, out, code, { workers: 1 });
-    expect(await format()).toBe(1);
   });
 
   it("notices a damaged grid", async () => {

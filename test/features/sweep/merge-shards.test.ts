@@ -166,7 +166,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     const wrong = join(folder, "wrong");
     cpSync(shards[0], wrong, { recursive: true });
     const store = await SweepStore.open(join(wrong, "results.sqlite"));
-    store.statement("UPDATE results SET digest = 'ffffffffffffffff' WHERE id = 1").run();
+    store.statement("UPDATE results SET digest = 'ffffffffffffffff', sum = NULL WHERE id = 1").run();
     store.close();
     const out = join(folder, "disputed");
     const ended = await called("merge", out, shards[0], wrong);

@@ -37,8 +37,6 @@ describe("a damaged result", () => {
     const store = await createStore();
     const { id, metrics } = store.statement("SELECT id, metrics FROM results ORDER BY id LIMIT 1 OFFSET 7").get();
     metrics[3] ^= 1;
-    // Like disk corruption, this must not fire the trigger that clears an updated row's checksum.
-    store.statement("DROP TRIGGER results_unsummed").run();
     store.statement("UPDATE results SET metrics = ? WHERE id = ?").run(metrics, id);
     return { store, id };
   };
@@ -69,14 +67,13 @@ describe("a damaged result", () => {
     store.close();
   });
 
-  it("is not reported for rows that a release without checksums wrote or changed", async () => {
+  it("is not reported for rows that a release without checksums wrote", async () => {
     const store = await createStore();
-    store.statement("UPDATE results SET digest = 'other', metrics = zeroblob(16) WHERE id = 5").run();
-    store.statement("DELETE FROM cell_arms").run();
-    store.statement("DELETE FROM cells").run();
+    store.statement("UPDATE results SET digest = 'other', metrics = zeroblob(16), sum = NULL WHERE id = 5").run();
+    store.statement("DELETE FROM about WHERE name = 'plan-sum'").run();
+    store.statement("UPDATE cells SET parameters = parameters || ' '").run();
     expect(() => checkPlan(store)).not.toThrow();
     expect(() => studyIn(store)).not.toThrow();
-    expect(store.statement("SELECT sum FROM results WHERE id = 5").get().sum).toBe(null);
     store.close();
   });
 });

@@ -30,9 +30,27 @@ export function checkStructure(root: FreeSettings): InvalidSetting[] {
   return [...checkTopologyOrPlacement(root), ...checkProtocolNames(root), ...checkAlarm(root)];
 }
 
-/** Only a stored scenario has an encoder's deadband, as the record of a threshold. Typed, it would filter nothing. */
-export function checkEncoderDeadbands(written: FreeSettings): InvalidSetting[] {
-  if (written.resolved === true) return [];
+/** Refuses the settings that only a stored scenario may have. */
+export function checkStoredOnly(written: FreeSettings): InvalidSetting[] {
+  return written.resolved === true ? [] : [...checkEncoderDeadbands(written), ...checkLegacyAlarms(written)];
+}
+
+/** An upgrade writes this rule, so that a stored run keeps its alarms. */
+function checkLegacyAlarms(written: FreeSettings): InvalidSetting[] {
+  const path = ["sensor", "alarms"];
+  if (valueAt(written, path) !== "legacy") return [];
+  return [
+    {
+      path,
+      about: "value",
+      expected: "topic, words, devices or text",
+      hint: "only stored runs keep this rule; words is nearest",
+    },
+  ];
+}
+
+/** An encoder's deadband is the record of a threshold. Typed, it would filter nothing. */
+function checkEncoderDeadbands(written: FreeSettings): InvalidSetting[] {
   const owners = [[], ...Object.keys(sectionOf(written.protocols)).map((name) => ["protocols", name])];
   return owners
     .map((owner) => [...owner, "encoder", "deadband"])

@@ -36,8 +36,8 @@ import { nameModels, shortEncoderPath } from "../scenario/trained-encoders.ts";
 import { describeValue, type InvalidSetting, type SettingPath } from "../scenario/value-error.ts";
 import { joinAlike, withLines } from "./answers.ts";
 import {
-  checkEncoderDeadbands,
   checkSettings,
+  checkStoredOnly,
   checkStructure,
   checkUnits,
   parseEpochMs,
@@ -162,7 +162,7 @@ export class ScenarioLoader {
     const errors = [
       ...blocked,
       ...checkStructure(root),
-      ...checkEncoderDeadbands(written),
+      ...checkStoredOnly(written),
       ...invalid.filter(isUnasked),
       ...asked,
     ];

@@ -7,7 +7,7 @@ import { RELEASES } from "../releases/fixtures.ts";
 const root = join(import.meta.dirname, "../..");
 const MAY_NAME_RELEASES = [
   /^src\/(run|study)\/store\//,
-  /\/(former-names|former-alarms|version|release-fixtures)\.ts$/,
+  /\/(version|release-fixtures)\.ts$/,
   // It pins a package whose version equals one of ours.
   /\/tensorflow\.ts$/,
 ];

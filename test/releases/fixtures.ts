@@ -29,7 +29,7 @@ function chartsOf(files: { [path: string]: Uint8Array }, name: string): string[]
 }
 
 /** Writes a copy that lasts until the test ends, and returns its path. */
-function unpack(files: { [path: string]: Uint8Array }, name: string): string {
+export function unpack(files: { [path: string]: Uint8Array }, name: string): string {
   const { folder, remove } = temporaryFolder();
   onTestFinished(remove);
   for (const path of Object.keys(files).filter((one) => one.startsWith(name))) {

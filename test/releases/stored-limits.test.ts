@@ -20,7 +20,7 @@ function unpack() {
 
 it("a limit under a former name still decides the winner", async () => {
   const { conclusion } = await openSweep(unpack());
-  expect(conclusion.limits).toMatchObject([{ text: "belief error <= 5 %", metric: "nrmse", value: 0.05 }]);
+  expect(conclusion.limits).toMatchObject([{ text: "nrmse <= 5 %", metric: "nrmse", value: 0.05 }]);
   expect(conclusion.groups[0].winner).toBe("fine");
 });
 

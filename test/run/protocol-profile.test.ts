@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
 import { parseScenario } from "../../src/loader/load.ts";
-import { upgradeScenario } from "../../src/run/store/upgrade-run.ts";
+import { upgradeScenario } from "../../src/run/store/upgrade-scenario.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { codesOf } from "../support/diagnostics.ts";
 import { runDerived } from "../support/scenarios.ts";
@@ -189,8 +189,9 @@ describe.each([
   it("still runs on Bluetooth from a scenario that 0.17.0 stored", () => {
     const { readable } = load({ x: { kind, threshold: 0.1 } }, bluetooth).scenario;
     const stored = Object.entries(readable).map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`);
-    const upgraded = upgradeScenario(stored.join(""));
+    const origin = { version: "0.17.0", readDiagnostics: () => [] };
+    const upgraded = upgradeScenario(stored.join(""), origin);
     expect(runDerived(upgraded).protocols.x.metrics.deliveries).toBe(0);
-    expect(upgradeScenario(upgraded)).toBe(upgraded);
+    expect(upgradeScenario(upgraded, origin)).toBe(upgraded);
   });
 });

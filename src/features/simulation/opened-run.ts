@@ -5,6 +5,7 @@ import type { EncodeTexts, TextNetwork } from "../../../models/encoder/text-netw
 import type { OpenedFile } from "../../loader/input-files.ts";
 import type { Request } from "../../platform/node/command.ts";
 import { openOrRefuse } from "../../platform/node/load-scenario.ts";
+import { readRunOrigin } from "../../platform/node/run-origin.ts";
 import {
   type OpenedScenario,
   openScenario,
@@ -21,7 +22,7 @@ import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
 import { requireComplete } from "../../run/store/store-error.ts";
-import { upgradeScenario } from "../../run/store/upgrade-run.ts";
+import { upgradeScenario } from "../../run/store/upgrade-scenario.ts";
 
 /** The settings that apply from one instant until the next part. */
 export interface RunPart {
@@ -123,7 +124,8 @@ function openFolder(folder: string, set: readonly string[]): StoredParts {
     const text = readVerifiedFile(folder, CHECKPOINT_FILE, manifest).toString("utf8");
     return { ...parseHistory(text, file, set), manifest };
   }
-  const text = readVerifiedFile(folder, RESOLVED_FILE, manifest).toString("utf8");
+  const stored = readVerifiedFile(folder, RESOLVED_FILE, manifest).toString("utf8");
+  const text = upgradeScenario(stored, readRunOrigin(folder, manifest.version));
   const part = openPart(0, { file: join(folder, RESOLVED_FILE), set, seed: undefined }, text);
   for (const { copy } of manifest.files) if (copy !== null) readVerifiedFile(folder, copy, manifest);
   return { parts: [part], checkpoint: undefined, manifest };
@@ -141,8 +143,11 @@ function openCheckpoint(file: string, set: readonly string[]): StoredParts {
 }
 
 function parseHistory(text: string, file: string, set: readonly string[]): Omit<StoredParts, "manifest"> {
-  const checkpoint = parseCheckpoint(text, file);
-  const parts = checkpoint.history.map(({ fromUs, scenario }, i, { length }) =>
+  const stored = parseCheckpoint(text, file);
+  const origin = readRunOrigin(dirname(file), stored.version);
+  const history = stored.history.map((part) => ({ ...part, scenario: upgradeScenario(part.scenario, origin) }));
+  const checkpoint = { ...stored, history };
+  const parts = history.map(({ fromUs, scenario }, i, { length }) =>
     openPart(fromUs, { file, set: i === length - 1 ? set : [], seed: undefined }, scenario),
   );
   const expected = new Map(
@@ -179,11 +184,11 @@ function plainInvocation(request: Request): Invocation {
 }
 
 /**
- * Opens one part of a run from its scenario file, or from the `text` of a stored one.
+ * Opens one part of a run from its scenario file, or from the upgraded `text` of a stored one.
  * @throws {InputError}
  */
 export function openPart(fromUs: number, request: Request, text?: string): RunPart {
-  const opened = text === undefined ? openScenario(request) : openScenarioText(upgradeScenario(text), request);
+  const opened = text === undefined ? openScenario(request) : openScenarioText(text, request);
   if (!opened.ok) throw new InputError(...problemLines(opened.problems));
   return { fromUs, opened, request };
 }

@@ -4,6 +4,7 @@ import { currentIdentities } from "../../bundle/code-identity.ts";
 import { loadStudyHeader, pickRunMetadata } from "../../platform/node/study-header.ts";
 import { readCopies } from "../../platform/node/sweep-copies.ts";
 import { type CopyList, InputFiles, loadCopyList } from "../../platform/node/sweep-inputs.ts";
+import { upgradeNames } from "../../run/store/renamed-metrics.ts";
 import { checkPlan, translateCorruptionError } from "../../study/store/checksums.ts";
 import { describeGaps, findResultGaps } from "../../study/store/completeness.ts";
 import { exportRuns } from "../../study/store/export-runs.ts";
@@ -43,7 +44,7 @@ export async function withStoredSweep<T>(
     const header = loadStudyHeader(store);
     if (header === undefined) throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
     checkPlan(store);
-    return await read(store, header);
+    return await read(store, upgradeNames(header));
   } catch (error) {
     throw translateCorruptionError(error, store.path);
   }

@@ -6,18 +6,17 @@ import { stringify } from "yaml";
 import { WHAT_IF_SEEDS_MAX } from "../../../reports/page/embedded-simulator.ts";
 import type { ReportScenario } from "../../addons/addon.ts";
 import { ScenarioLoader } from "../../loader/load.ts";
-import { formerAlarmRule } from "../../platform/node/former-alarms.ts";
 import { readInputFile } from "../../platform/node/scenario-file.ts";
 import { locateCopy } from "../../platform/node/sweep-copies.ts";
 import type { CopyList } from "../../platform/node/sweep-inputs.ts";
 import { tryRead } from "../../platform/node/try-read.ts";
 import { VECTORS_FILE } from "../../run/store/result-folder.ts";
 import { parseModelReference } from "../../run/store/stored-vectors.ts";
+import { upgradeOverrides, upgradeScenario } from "../../run/store/upgrade-scenario.ts";
 import { VERSION } from "../../run/version.ts";
 import { usesCustomCode } from "../../scenario/custom-modules.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { FileReference } from "../../scenario/file-references.ts";
-import { sectionOf } from "../../scenario/shape.ts";
 import { SCENARIO_FILE } from "../../study/store/study-files.ts";
 import { type Arm, ownSettings, type Study } from "../../study/study.ts";
 import { pickAnimatedProtocols } from "../../views/charts/animated-protocols.ts";
@@ -129,16 +128,15 @@ async function asStored(
   const written = new ScenarioLoader(text, { file: request.file, set: study.set ?? [] }).raw();
   const presentation = Object.fromEntries(PRESENTATION_KEYS.map((key) => [key, written[key]]));
   const own = settingsOf(arms);
-  const formerRule = ({ sensor }: FreeSettings) =>
-    formerAlarmRule(sectionOf(sensor), study.version, () => study.diagnostics);
+  const origin = { version: study.version, readDiagnostics: () => study.diagnostics };
   return {
-    text: stringify({ ...presentation, ...own }),
-    request: { ...request, set: formerRule(own) },
+    text: upgradeScenario(stringify({ ...presentation, ...own }), origin),
+    request: { ...request, set: [] },
     overridesOf(shown) {
       const other = settingsOf([...shown.map(({ arm }) => arm), ...arms]);
       const assign = (settings: FreeSettings, key: string) => `${key}=${JSON.stringify(settings[key] ?? null)}`;
       const changed = Object.keys({ ...own, ...other }).filter((key) => assign(own, key) !== assign(other, key));
-      return [...changed.map((key) => assign(other, key)), ...formerRule(other)];
+      return [...changed.map((key) => assign(other, key)), ...upgradeOverrides(other, origin)];
     },
   };
 }

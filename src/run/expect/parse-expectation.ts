@@ -120,6 +120,13 @@ export function readExpectation(text: string, protocols?: readonly string[]): Ex
   return referenceError(name, about, protocols) ?? { text, about, claim, ...parsed, worlds: seedShare };
 }
 
+/** The name before an entry's comparison, whether or not it is a metric's. */
+export function limitedName(text: string): string | undefined {
+  const claim = text.slice(text.indexOf(":") + 1);
+  const match = COMPARISON.exec(claim);
+  return match === null ? undefined : claim.slice(0, match.index).trim();
+}
+
 /** Validates the protocol that a limit is measured from. */
 function referenceError(
   name: string | undefined,

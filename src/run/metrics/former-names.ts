@@ -1,4 +1,4 @@
-/** Labels of earlier releases by the path of their metric. Stored limits and expectations are texts, which may use them. */
+/** Labels of earlier releases by the path of their metric. They are translated in stored folders, and refused elsewhere. */
 export const FORMER_NAMES: { readonly [path: string]: readonly string[] } = {
   "detectionDelayS.p50": ["known after"],
   "channelLoad.mean": ["channel use"],
@@ -33,8 +33,7 @@ export const FORMER_NAMES: { readonly [path: string]: readonly string[] } = {
   missedAnomalousSamples: ["share of samples"],
   missedAnomalousWindows: ["share of windows", "windows passed in silence"],
   repeats: ["share of messages"],
-  tokensPerS: ["tokens per second", "tokens a second"],
-  answerS: ["whole answer"],
+  tokensPerS: ["tokens a second"],
   answerTokenJ: ["energy per token", "energy a token"],
   missedEvents: ["share of events"],
   unheardEvents: ["unheard, share of events"],

@@ -7,7 +7,6 @@ import {
   uncodedDiagnostics,
 } from "../../../models/base/diagnostics/diagnostic.ts";
 import { inferStep, type StoredEncoder } from "../../run/store/filter-step.ts";
-import { withFormerError } from "../../run/store/former-error.ts";
 import { withEncodingTime } from "../../run/store/upgrade-run.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
 import { mergeOccurrences, warningTexts } from "../diagnostics.ts";
@@ -28,8 +27,9 @@ interface TextWarnings {
   }[];
 }
 
+/** @param stored its header has passed through `upgradeNames`, since the limits choose the metrics that are read */
 export function upgradeStudy(stored: Study, store: SweepStore): Study {
-  const { settingWarnings = [], ...study }: Study & TextWarnings = withFormerError(stored);
+  const { settingWarnings = [], ...study }: Study & TextWarnings = stored;
   const { arms, flip, added, conditions, gridConditions } = study;
   const upgradeArms = (some: readonly Arm[]): readonly Arm[] =>
     some.map((arm) =>

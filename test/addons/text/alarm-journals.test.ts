@@ -2,8 +2,10 @@
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { loadStudyHeader, saveStudyHeader } from "../../../src/platform/node/study-header.ts";
 import { run } from "../../../src/run/run.ts";
 import { RESOLVED_FILE } from "../../../src/run/store/result-folder.ts";
+import { SweepStore } from "../../../src/study/store/sweep-store.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
@@ -106,7 +108,7 @@ describe("numbers", () => {
 
 it.each([
   ["most of its rows", [], 3],
-  ["any of its rows under the former rule", ["sensor.alarms=legacy"], 5],
+  ["any of its rows under the rule of stored runs", ["sensor.alarms=legacy", "resolved=true"], 5],
 ])("the kind of an event column follows from %s", (_, set, alarms) => {
   const tickets = ["T1,Belt torn", "T1,Conveyor is down", "T2,Duct smokes", "T2,Fire in the dryer", "alarm,Siren test"];
   expect(metricsOf(tickets, ...set).masked.trueEvents).toBe(alarms);
@@ -182,4 +184,42 @@ it.each([
   );
   const { stdout } = await called("run", `${folder}/${out}/${RESOLVED_FILE}`, "--only", "masked", "--json");
   expect(JSON.parse(stdout).protocols.masked.metrics.trueEvents).toBe(alarms);
+});
+
+describe("the rule `legacy`", () => {
+  const { folder, write } = temporary;
+  const alarmsOf = async (...command: string[]) =>
+    JSON.parse((await called(...command, "--json")).stdout).protocols.masked.metrics.trueEvents;
+  const site = () => {
+    write("log.csv", logOf(FREEZERS));
+    return write("site.yaml", SCENARIO);
+  };
+
+  it("is refused in a new scenario", async () => {
+    const { code, stdout } = await called("validate", site(), "--set", "sensor.alarms=legacy", "--json");
+    expect({ code, ...JSON.parse(stdout) }).toMatchObject({ code: 2, problems: [{ path: "sensor.alarms" }] });
+  });
+
+  it("holds for a checkpoint of 0.14.0", async () => {
+    const out = `${folder}/saved`;
+    expect(await alarmsOf("run", site(), "--set", STATES, "--save-at", "5 min", "--out", out)).toBe(4);
+    const checkpoint = JSON.parse(readFileSync(`${out}/checkpoint.json`, "utf8"));
+    const file = write("saved/earlier.json", JSON.stringify({ ...checkpoint, version: "0.14.0" }));
+    expect(await alarmsOf("resume", file, "--fresh")).toBe(1);
+  });
+
+  it("holds for a cell and the page of a sweep of 0.14.0", async () => {
+    const out = `${folder}/swept`;
+    await called("sweep", site(), "--set", STATES, "--seeds", "2", "--out", out);
+    const cell = ["run", out, "--cell", "0", "--seed", "1"];
+    expect(await alarmsOf(...cell)).toBe(4);
+    {
+      using store = await SweepStore.open(`${out}/results.sqlite`);
+      saveStudyHeader(store, { ...loadStudyHeader(store), version: "0.14.0" });
+    }
+    expect(await alarmsOf(...cell)).toBe(1);
+    await called("report", out, "--with-log");
+    const [, asked] = /id="live-data">(.*?)<\/script>/s.exec(readFileSync(`${out}/report.html`, "utf8"));
+    expect(parse(JSON.parse(asked).scenario).sensor.alarms).toBe("legacy");
+  });
 });

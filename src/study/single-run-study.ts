@@ -9,7 +9,7 @@ import { footingColumns } from "./versus/footing.ts";
 
 /** Returns a one-seed study whose arm ids are the protocol names. */
 export function runAsStudy(result: RunResult): Study {
-  const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
+  const { scenario, seed, version, sensorUnit, nodes, durationS, assumptions } = result;
   const { hasExampleAlarms, leavesOpen, warmupS, references, radio, validation, hardware, show } = result;
   const isQuestionAnswering = Object.values(result.protocols).every(({ kind }) => eventNoun(kind) === "questions");
   return {
@@ -59,7 +59,6 @@ export function runAsStudy(result: RunResult): Study {
     ...(result.protocolTitles && { protocolTitles: result.protocolTitles }),
     ...(result.unequalSettings && { unequalSettings: result.unequalSettings }),
     failures: [],
-    warnings,
     // Those that name nodes come first, since they decide the result.
     diagnostics: result.diagnostics.toSorted((a, b) => Number(isNodeDiagnostic(b)) - Number(isNodeDiagnostic(a))),
     ...(hasExampleAlarms === true && { hasExampleAlarms }),

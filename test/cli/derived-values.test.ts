@@ -64,14 +64,11 @@ it("run --json has the warnings of the text, also those of the comparison", asyn
     "protocols.resonance.threshold=0.1",
   ];
   const words = ["run", "./site.yaml", ...coarse.flatMap((change) => ["--set", change])];
-  const { diagnostics, warnings } = await jsonOf(...words);
+  const { diagnostics } = await jsonOf(...words);
   const ofLevel = diagnostics.filter(({ level }) => level === "warning");
   expect(ofLevel.map(({ code }) => code)).toContain("unequal-filters");
   const { stdout, stderr } = await call(...words, "--full");
-  expect([warnings.length, `${stdout}${stderr}`.match(/^Warning: /gmu).length]).toEqual([
-    ofLevel.length,
-    ofLevel.length,
-  ]);
+  expect(`${stdout}${stderr}`.match(/^Warning: /gmu)).toHaveLength(ofLevel.length);
 });
 
 it("two scenarios of one name get a default folder each, and return to their own", () => {

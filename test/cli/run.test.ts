@@ -13,6 +13,7 @@ import { run } from "../../src/features/run/run.ts";
 import { loadScenario } from "../../src/platform/node/load-scenario.ts";
 import type { RunResult } from "../../src/run/result/result.ts";
 import { formatJsonDocument } from "../../src/run/store/result-json.ts";
+import { textsOf } from "../support/diagnostics.ts";
 import { called } from "./call.ts";
 import { launcher, resonance } from "./launch.ts";
 import { SCENARIO, type Temporary, temporaryFolder } from "./temporary.ts";
@@ -265,7 +266,7 @@ describe("validate", () => {
     expect(stderr).toMatch(/^Warning: few\.csv: 1 unreadable row left out \(line 4\)\./m);
     const asJson = JSON.parse((await called("validate", file, "--json", "--set", set)).stdout);
     expect(asJson).toMatchObject({ valid: true, problems: [], leftAside: ["sweep"], readings: { rows: 5, spanS: 90 } });
-    expect(asJson.warnings.join()).toContain("unreadable row");
+    expect(textsOf(asJson).join()).toContain("unreadable row");
     rmSync(readings);
   });
 

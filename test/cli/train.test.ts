@@ -8,6 +8,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { QuestionError, train } from "../../src/index.ts";
+import { textsOf } from "../support/diagnostics.ts";
 import { madeUpTable, SCENARIO } from "../support/made-up-models.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { called } from "./call.ts";
@@ -172,8 +173,8 @@ describe("a scenario with a trained encoder", () => {
     const energyJ = ({ protocols }) => protocols.resonance.metrics.energyJ;
     expect(energyJ(floatWithChip)).toBe(energyJ(floatOnBoard));
     expect(energyJ(ternaryWithChip)).not.toBe(energyJ(ternaryOnBoard));
-    expect(floatWithChip.warnings).toHaveLength(floatOnBoard.warnings.length + 2);
-    expect(ternaryWithChip.warnings).toHaveLength(ternaryOnBoard.warnings.length);
+    expect(textsOf(floatWithChip)).toHaveLength(textsOf(floatOnBoard).length + 2);
+    expect(textsOf(ternaryWithChip)).toHaveLength(textsOf(ternaryOnBoard).length);
   });
 
   it("runs in a sweep", async () => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { parquetMetadata, parquetReadObjects } from "hyparquet";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { diagnosticText } from "../../models/base/diagnostics/diagnostic.ts";
 import { formatDistilledModel, parseDistilledModel } from "../../models/encoder/distilled/model-file.ts";
 import { formatModelFile, parseModelFile } from "../../models/encoder/trained/model-file.ts";
 import { openEncoder } from "../../src/addons/text/neural/open-encoder.ts";
@@ -50,7 +51,10 @@ it.each(RUNS)("$name of $version opens with its headers, tables and traces", asy
   const folder = unpack();
   const { result, manifest, tables } = await openResults(folder);
   expect(manifest).toMatchObject({ ...readJson(folder, "manifest.json"), version });
-  expect(JSON.parse(JSON.stringify(result))).toMatchObject(readJson(folder, "result.json"));
+  const { warnings, ...fields } = readJson(folder, "result.json");
+  expect(JSON.parse(JSON.stringify(result))).toMatchObject(fields);
+  expect(result).not.toHaveProperty("warnings");
+  expect(result.diagnostics.map(diagnosticText)).toEqual(expect.arrayContaining(warnings ?? []));
   for (const name of TABLE_NAMES) {
     const path = join(folder, tableFile(name));
     const rows = existsSync(path) ? await parquetReadObjects({ file: bufferOf(readFileSync(path)) }) : [];

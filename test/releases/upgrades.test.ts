@@ -8,6 +8,7 @@ import { changesSince, precedes } from "../../src/run/result/result-changes.ts";
 import { SweepStore } from "../../src/study/store/sweep-store.ts";
 import { readWorldInfo } from "../../src/study/store/world-facts.ts";
 import { called } from "../cli/call.ts";
+import { textsOf } from "../support/diagnostics.ts";
 import { RUNS, readJson, SWEEPS } from "./fixtures.ts";
 
 const olderThan =
@@ -54,7 +55,7 @@ describe("a stored study", () => {
       expect(study.diagnostics.flatMap(({ code, text }) => (code === "uncoded" ? text : []))).toEqual(
         expect.arrayContaining(warnings),
       );
-      expect(study.warnings).toEqual(expect.arrayContaining(warnings));
+      expect(textsOf(study)).toEqual(expect.arrayContaining(warnings));
       count += warnings.length;
     }
     expect(count).toBeGreaterThan(2);

@@ -155,7 +155,6 @@ export const sample: RunResult = {
     },
     mqtt: { kind: "mqtt", readsTruth: false, digest: "fedcba9876543210", metrics: mqttMetrics, notes: [] },
   },
-  warnings: ["The series has 3 gaps."],
   diagnostics: uncodedDiagnostics(["The series has 3 gaps."]),
   assumptions: ["Routing is a static tree, free of control traffic, which favours whoever routes."],
 };

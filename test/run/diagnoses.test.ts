@@ -30,14 +30,7 @@ const toData = ({ code, path, values }) => ({
 });
 const beforeRun = (...set: string[]) => built(set).protocols[0].diagnoses.map(toData);
 
-/** Also checks that each diagnosis appears as a warning, unless the set-up already warns of it for all protocols. */
-function afterRun(...set: string[]) {
-  const { diagnostics, warnings } = runText(SCENARIO, set);
-  return diagnostics.filter(isNodeDiagnostic).map((diagnostic) => {
-    expect(warnings.includes(`p: ${diagnostic.text}`)).toBe(diagnostic.code !== "out-of-range");
-    return toData(diagnostic);
-  });
-}
+const afterRun = (...set: string[]) => runText(SCENARIO, set).diagnostics.filter(isNodeDiagnostic).map(toData);
 
 describe("every pair of radio and protocol", () => {
   const RADIOS = [

@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { CODE_TABLES, diagnosticText } from "../../models/base/diagnostics/diagnostic.ts";
+import { CODE_TABLES } from "../../models/base/diagnostics/diagnostic.ts";
 import { defineProtocol } from "../../sim/protocol/custom/define-protocol.ts";
 import { runAnswer } from "../../src/features/answer/index.ts";
 import { build } from "../../src/run/setup/build.ts";
 import { upgradeRun } from "../../src/run/store/upgrade-run.ts";
 import { registerCustomKind } from "../../src/scenario/custom-kinds.ts";
 import { madeTables } from "../reports/charts/synthetic.ts";
-import { codesOf, valuesOf } from "../support/diagnostics.ts";
+import { codesOf, textsOf, valuesOf } from "../support/diagnostics.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
 const SCENARIO = `
@@ -31,22 +31,21 @@ it("defines each code once", () => {
   expect(codes).toEqual([...new Set(codes)]);
 });
 
-it("keeps a note in the field `warnings`, and shows it as a warning only in an old result", () => {
+it("shows a note as a warning only in an old result, which has only texts", () => {
   const result = runText(SCENARIO, ["faults=[{ who: node-1, at: 5 min, for: 1 s }]"]);
   const { text, level } = result.diagnostics.find(({ code }) => code === "faults-recur");
   expect(level).toBe("note");
-  const listed = result.diagnostics.filter(({ code }) => code !== "deaths-projected");
-  expect(result.warnings).toEqual(listed.map(diagnosticText));
+  const warnings = textsOf(result);
   expect(runAnswer(result).sections.find(({ id }) => id === "notes")!.lines).toContain(text);
   expect(runAnswer(result).warnings).not.toContain(text);
   expect(
     runAnswer(
       upgradeRun({
-        result: { ...result, diagnostics: undefined },
+        result: { ...result, warnings, diagnostics: undefined },
         tables: madeTables({ protocols: ["mqtt"], nodes: 1 }),
       }).result,
     ).warnings,
-  ).toEqual(result.warnings);
+  ).toEqual(warnings);
 });
 
 describe("a module", () => {

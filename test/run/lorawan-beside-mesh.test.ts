@@ -1,7 +1,7 @@
 // On a LoRa radio with a mesh preset, client-server protocols such as MQTT still run over LoRaWAN, while the others (here send-all,
 // which sends every reading) use the mesh. A digest is a hash of all events of a run.
 import { describe, expect, it } from "vitest";
-import { valuesOf } from "../support/diagnostics.ts";
+import { textsOf, valuesOf } from "../support/diagnostics.ts";
 import { runText } from "../support/scenarios.ts";
 import { setupErrorOf } from "./setup-errors.ts";
 
@@ -60,7 +60,8 @@ describe("LoRaWAN compared with a LoRa mesh", () => {
       "{ kind: lora, preset: DR5 }",
       "{ plain: { kind: mqtt }, confirmed: { kind: mqtt, qos: 1 } }",
     );
-    const { protocols, warnings } = runText(busy.replace("count: 10", "count: 100"));
+    const { protocols, diagnostics } = runText(busy.replace("count: 10", "count: 100"));
+    const warnings = textsOf({ diagnostics });
     const { plain, confirmed } = protocols;
     expect(plain.metrics.losses["duty-cycle"] ?? 0).toBe(0);
     expect(confirmed.metrics.losses["duty-cycle"]).toBeGreaterThan(500);

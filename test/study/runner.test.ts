@@ -12,7 +12,7 @@ const plan = {
   seeds: ["0", "1", "2", "3", "4", "5", "6", "7"],
   cellCount: 1,
   files: { directory: "", hashes: {} },
-  header: (seeds) => ({ seeds, axes: [], warnings: [] }),
+  header: (seeds) => ({ seeds, axes: [] }),
   cells: () => [
     {
       index: 0,

@@ -3,6 +3,7 @@ import { uncodedDiagnostics } from "../../models/base/diagnostics/diagnostic.ts"
 import type { Metrics } from "../../src/run/result/result.ts";
 import { VERSION } from "../../src/run/version.ts";
 import type { Arm, Measures, Parameters, Study, SweptAxis, SweptValue } from "../../src/study/study.ts";
+import { textsOf } from "./diagnostics.ts";
 import { runText } from "./scenarios.ts";
 
 const KEPT = [
@@ -76,8 +77,7 @@ export function studyByRuns(text: string, axes: readonly SweptAxis[], seeds: rea
     sensorUnit: first!.sensorUnit,
     nodes: first!.nodes,
     durationS: first!.durationS,
-    warnings: first!.warnings,
-    diagnostics: uncodedDiagnostics(first!.warnings),
+    diagnostics: uncodedDiagnostics(textsOf(first!)),
     assumptions: first!.assumptions,
     seeds,
     axes,
@@ -111,7 +111,6 @@ export function madeStudy(parts: Partial<Study>): Study {
     axes: [],
     arms: [],
     failures: [],
-    warnings: [],
     diagnostics: [],
     assumptions: ["Routing is a static tree."],
     command: "npx resonance sweep scenarios/factory-hall.yaml --seeds 5",

@@ -65,22 +65,9 @@ export function aboutProtocol(protocol: string, diagnostics: readonly Diagnostic
   return diagnostics.map((diagnostic) => ({ ...diagnostic, protocol }));
 }
 
-/** A diagnostic as an entry of the field `warnings`. */
+/** A diagnostic's text, after the protocol that it concerns. */
 export function diagnosticText({ protocol, text }: Diagnostic): string {
   return protocol === null ? text : `${protocol}: ${text}`;
-}
-
-/** The fields of a command's JSON: the texts in `warnings`, notes included, and the records behind them. */
-export function diagnosticFields(diagnostics: readonly Diagnostic[]) {
-  // `out-of-range` only repeats `unreachable-nodes` for each protocol.
-  const listed = diagnostics.filter((diagnostic) => diagnostic.code !== "out-of-range" && !isRoutine(diagnostic));
-  return { warnings: listed.map(diagnosticText), diagnostics };
-}
-
-/** Whether it is a note that many sound runs have. Scripts test `warnings` for being empty, so that field leaves it out. */
-export function isRoutine({ code, level }: Diagnostic): boolean {
-  const routine = ["deaths-projected", "mixed-encoders", "relays-surveyed", "slowest-alarm", "worst-node"];
-  return routine.includes(code) && level === "note";
 }
 
 /** Drops exact repetitions. */

@@ -7,7 +7,6 @@ import { answerText, type TerminalOptions } from "../../../reports/answer/termin
 import type { TableOptions } from "../../../reports/terminal-text.ts";
 import { type OptionNames, requireKnownOptions } from "../../platform/node/unknown-options.ts";
 import type { RunResult } from "../../run/result/result.ts";
-import { warningTexts } from "../../study/diagnostics.ts";
 import type { Study } from "../../study/study.ts";
 import { withComparison } from "../../study/versus/versus.ts";
 import { trialAnswers } from "../../views/run/trial-table.ts";
@@ -49,11 +48,7 @@ export function resultMarkdown(result: RunResult, appendix = ""): string {
 export function resultDocument(result: RunResult): ReturnType<typeof withComparison> {
   const ofRun = new Set(result.diagnostics.map(({ code }) => code));
   const ofAnswer = runAnswer(result).diagnostics!.filter(({ code }) => !ofRun.has(code));
-  return withComparison({
-    ...result,
-    diagnostics: [...result.diagnostics, ...ofAnswer],
-    warnings: [...result.warnings, ...warningTexts(ofAnswer)],
-  });
+  return withComparison({ ...result, diagnostics: [...result.diagnostics, ...ofAnswer] });
 }
 
 const TABLE_OPTIONS: OptionNames<TableOptions> = { width: true, colour: true };

@@ -51,7 +51,6 @@ export interface Training {
   readonly models: readonly TrainedFile[];
   /** Present if the scenario has encoders of kind `distilled`. */
   readonly distilled?: readonly DistilledFile[];
-  readonly warnings: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
 

@@ -1,12 +1,7 @@
 /** Writes the windows or texts for which the encoder `table` needs vectors. */
 
 import { dirname, resolve } from "node:path";
-import {
-  type Diagnostic,
-  diagnose,
-  diagnosticFields,
-  diagnosticLines,
-} from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose, diagnosticLines } from "../../../models/base/diagnostics/diagnostic.ts";
 import { count } from "../../../models/base/number-format.ts";
 import type { SignalWindows, WindowLabels } from "../../../models/base/signal-windows.ts";
 import { quotedList } from "../../../models/data/table/name-text.ts";
@@ -50,7 +45,7 @@ export async function writeModelInputs(request: Request, file: string, abort?: A
   const noun = signal ? `windows of ${count(signal.length)} samples of ${signal.channels.join(", ")}` : "texts";
   const title = `Wrote ${count(rows)} ${noun} to ${file}`;
   return {
-    data: { file, rows, ...diagnosticFields(diagnostics) },
+    data: { file, rows, diagnostics },
     answer: createAnswer({ title, warnings: diagnosticLines(diagnostics, "warning") }),
   };
 }

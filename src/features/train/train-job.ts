@@ -1,11 +1,6 @@
 /** Trains and scores every model of a scenario. It writes nothing, so that it can be ended at any point. */
 
-import {
-  type Diagnostic,
-  diagnose,
-  diagnosticFields,
-  distinctDiagnostics,
-} from "../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose, distinctDiagnostics } from "../../../models/base/diagnostics/diagnostic.ts";
 import { UNCHECKED_TRAINING_DATA } from "../../../models/encoder/table/table.ts";
 import { formatModelFile, parseModelFile } from "../../../models/encoder/trained/model-file.ts";
 import { groupsOfSplit } from "../../../models/encoder/trained/provenance.ts";
@@ -61,7 +56,7 @@ export async function trainModels(
     backend,
     models: trained.models,
     ...(ofTexts.size > 0 && { distilled: distilled.models }),
-    ...diagnosticFields([...trained.diagnostics, ...distilled.diagnostics]),
+    diagnostics: [...trained.diagnostics, ...distilled.diagnostics],
   };
   return { data, answer: trainingAnswer(data), files: [...trained.files, ...distilled.files] };
 }

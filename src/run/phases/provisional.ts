@@ -46,7 +46,6 @@ export function provisionalResult(built: BuiltScenario, name: string, result: Pr
     protocols: { [name]: withFilter(built, name, result) },
     ...showField(scenario.settings),
     ...titlesField(scenario),
-    warnings: [],
     diagnostics: [],
     assumptions: [],
   };

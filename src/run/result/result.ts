@@ -179,9 +179,7 @@ export interface RunResult extends SharedSettings {
   readonly unequalSettings?: UnequalSettings;
   /** How far the models are from published measurements; absent in older results. */
   readonly validation?: Validation;
-  /** The texts of the diagnostics, notes included. */
-  readonly warnings: readonly string[];
-  /** Warnings and notes as data. */
+  /** Warnings and notes. */
   readonly diagnostics: readonly Diagnostic[];
   /** The left-out settings that were derived; absent if there are none. */
   readonly derived?: readonly DerivedValues[];

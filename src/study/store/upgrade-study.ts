@@ -9,7 +9,7 @@ import {
 import { inferStep, type StoredEncoder } from "../../run/store/filter-step.ts";
 import { withEncodingTime } from "../../run/store/upgrade-run.ts";
 import { DiagnosticTally } from "../diagnostic-tally.ts";
-import { mergeOccurrences, warningTexts } from "../diagnostics.ts";
+import { mergeOccurrences } from "../diagnostics.ts";
 import type { Arm, ConditionOutcome, Study, TestedCondition } from "../study.ts";
 import type { SweepStore } from "./sweep-store.ts";
 import { readWorldInfo, readWorldInfoWith } from "./world-facts.ts";
@@ -29,7 +29,8 @@ interface TextWarnings {
 
 /** @param stored its header has passed through `upgradeNames`, since the limits choose the metrics that are read */
 export function upgradeStudy(stored: Study, store: SweepStore): Study {
-  const { settingWarnings = [], ...study }: Study & TextWarnings = stored;
+  // An older header also has `warnings`, which the diagnostics repeat.
+  const { settingWarnings = [], warnings, ...study }: Study & TextWarnings = stored;
   const { arms, flip, added, conditions, gridConditions } = study;
   const upgradeArms = (some: readonly Arm[]): readonly Arm[] =>
     some.map((arm) =>
@@ -46,7 +47,6 @@ export function upgradeStudy(stored: Study, store: SweepStore): Study {
     // Some folders record a sequential test only by the arms that it eliminated.
     ...(arms.some(({ droppedAfter }) => droppedAfter !== undefined) && { isUntilCertain: true }),
     diagnostics,
-    warnings: warningTexts(diagnostics),
   };
 }
 

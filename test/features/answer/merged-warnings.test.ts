@@ -23,7 +23,7 @@ function merge(
     }),
   );
   const axes = [{ paths: ["topology"], steps: Object.values(TOPOLOGIES).map((one) => [one]) }];
-  const header = { arms, axes, seeds: SEEDS, warnings: [], protocolTitles: { alpha: "Alpha", beta: "Beta" } };
+  const header = { arms, axes, seeds: SEEDS, protocolTitles: { alpha: "Alpha", beta: "Beta" } };
   const study = withDiagnostics(header as unknown as Study, tally);
   const { merged, leftOut } = mergeByCause(study, study.arms, study.diagnostics!.filter(isSummarised));
   return { lines: merged.map(({ text }) => text), details: leftOut.map(({ text }) => text).join(" ") };

@@ -10,6 +10,7 @@ import { judgeTrial } from "../../../src/features/hunt/judge.ts";
 import { loadScenario, run } from "../../../src/index.ts";
 import { calledIn } from "../../cli/call.ts";
 import { lineOf, projects } from "../../platform/node/user-modules/project.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 
 /**
  * Floods each sample. Most bugs begin once a node has received nothing for a minute (`isUpset`): it stops publishing ("mute", or
@@ -109,7 +110,8 @@ describe("a trial of a correct protocol", () => {
     for (const changes of [{ faults: [] }, { duration: "6 min" }])
       expect(judge("mute", changes).coverage.checked).not.toContain("recovery");
     const { code, stdout } = await runChecked(trialOf("mute", { duration: "6 min" }));
-    const { protocols, warnings } = JSON.parse(stdout);
+    const { protocols, diagnostics } = JSON.parse(stdout);
+    const warnings = textsOf({ diagnostics });
     expect(code).toBe(0);
     expect(protocols.p.unchecked).toEqual(["recovery", "served", "current", "traffic", "eventually", "parts"]);
     expect(warnings.filter((one) => one.includes("06:30"))).toHaveLength(1);

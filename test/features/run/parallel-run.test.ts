@@ -8,6 +8,7 @@ import { scenarioRun } from "../../../src/features/simulation/opened-run.ts";
 import { type ProtocolJob, simulateProtocol } from "../../../src/platform/node/protocol-job.ts";
 import { poolThreads } from "../../../src/platform/node/thread-pool.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { threadHere } from "../../support/threads-here.ts";
 
 const temporary = temporaryFolder();
@@ -87,7 +88,7 @@ it("waits for a thread's result, and uses it", async () => {
       300,
     );
   });
-  expect(output.result.warnings).toContain("from a thread");
+  expect(textsOf(output.result)).toContain("from a thread");
 });
 
 it.each([

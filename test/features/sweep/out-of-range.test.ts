@@ -12,6 +12,7 @@ import { sweep } from "../../../src/features/sweep/index.ts";
 import { concludeStudy } from "../../../src/study/conclusion/conclusion.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { runDerived } from "../../support/scenarios.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
@@ -50,7 +51,7 @@ describe("a sweep over distance", () => {
     expect(warnings.map(({ values }) => values.counts.map(Number.parseFloat))).toEqual([[13, 23, 28]]);
     const { exampleCell, exampleSeed } = warnings[0].values;
     expect(study.arms[exampleCell].worlds[study.seeds.indexOf(exampleSeed)].nodesOutOfRange).toBe(1);
-    expect((await loadStoredStudy(at("range"))).warnings).toEqual(study.warnings);
+    expect(textsOf(await loadStoredStudy(at("range")))).toEqual(textsOf(study));
   });
 
   it("repeats such a seed with run --cell, in a folder that replay verifies", async () => {
@@ -131,7 +132,7 @@ it.each([
   const { study } = await sweep(scenario);
   const expected = names.map((protocol) => ({ protocol, worlds: [{ deliveryRatio: 0, settledDeliveryRatio: 0 }] }));
   expect(study.arms).toMatchObject(expected);
-  expect(study.warnings.filter((one) => one.includes("1 of 1 seeds"))).toHaveLength(1);
+  expect(textsOf(study).filter((one) => one.includes("1 of 1 seeds"))).toHaveLength(1);
   const single = runDerived(JSON.stringify(scenario));
   expect(names.map((name) => single.protocols[name].metrics.deliveryRatio)).toEqual(names.map(() => 0));
 });

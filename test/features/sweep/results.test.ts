@@ -160,7 +160,7 @@ describe("the list of a sweep's results", () => {
     expect(row["lifeDays.firstDead"]).toBeNull();
     expect(row["lifeDays.projected"]).toBe(true);
     expect(tableOf(store)[0]["lifeDays.firstDead"]).toBe("inf");
-    const header = { warnings: [], seeds: ["s"], axes: [], code: PLANNED.code };
+    const header = { seeds: ["s"], axes: [], code: PLANNED.code };
     const { arms } = JSON.parse(JSON.stringify(readStudy(store, header)));
     expect(arms[0].worlds[0].lifeDays).toEqual({ ...endless, firstDead: null, tenthDead: null, median: null });
     const run = { ...sample, protocols: { mqtt: { ...sample.protocols.mqtt, metrics: { lifeDays: endless } } } };

@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import type { Study } from "../../../src/study/study.ts";
 import { calledIn } from "../../cli/call.ts";
 import { projects } from "../../platform/node/user-modules/project.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
 const project = projects();
@@ -24,7 +25,8 @@ it("a sweep varies the warm-up, warns once of idle listening and shows the stage
   const folder = project({ "s.yaml": SCENARIO });
   const flags = ["--json", "--seeds", "1", "--out", join(folder, "out")];
   const { stdout } = await calledIn(folder, "sweep", "./s.yaml", ...flags);
-  const { arms, warnings, warmupS }: Study = JSON.parse(stdout).study;
+  const { arms, warmupS, diagnostics }: Study = JSON.parse(stdout).study;
+  const warnings = textsOf({ diagnostics });
   // 2 nodes × 6 readings per minute, over the 8 and 5 minutes after the warm-up.
   const sendAll = arms.filter(({ kind }) => kind === "send-all");
   expect(sendAll.map(({ worlds }) => worlds[0]!.transmissions)).toEqual([2 * 6 * 8, 2 * 6 * 5]);

@@ -70,7 +70,6 @@ export function madeResult({ protocols, nodes, durationS = 21_600, size = 1 }: M
     protocols: Object.fromEntries(
       protocols.map((name, i) => [name, { kind: name, digest: "0".repeat(16), metrics: metrics(i), notes: [] }]),
     ),
-    warnings: [],
     diagnostics: [],
     assumptions: [],
   } as unknown as RunResult;

@@ -8,6 +8,7 @@ import { PartitionError } from "../../../src/run/base/setup-error.ts";
 import { checkAddressCount, checkAddresses } from "../../../src/run/checks/checks.ts";
 import type { RunResult } from "../../../src/run/result/result.ts";
 import { run } from "../../../src/run/run.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { setupErrorOf } from "../setup-errors.ts";
@@ -80,7 +81,7 @@ describe("a transmit power", () => {
       expected: expect.stringMatching(` ${maxDbm} dBm.*${board}`),
     });
     // The maximum is accepted, with a warning because ideal links draw no transmit current.
-    expect(power(maxDbm).warnings).toEqual([expect.stringMatching(/^radio\.txPower /)]);
+    expect(textsOf(power(maxDbm))).toEqual([expect.stringMatching(/^radio\.txPower /)]);
   });
 });
 

@@ -6,6 +6,7 @@ import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { rangeWarnings } from "../../../src/run/checks/encoder-range.ts";
 import { sampledValues } from "../../../src/run/site/sampled-values.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
 import { setupErrorOf } from "../setup-errors.ts";
 
@@ -105,7 +106,7 @@ protocols: ${protocols}
     expect(() => runText(scenario("[60 Hz, 80 Hz]", twoWithEncoder))).toThrow(/^encoder\.range: .*60 … 80 Hz/);
     const own = `{ send-all: , r: { kind: resonance, threshold: 0.1, encoder: { kind: level-hdc, range: [1 Hz, 2 Hz] } } }`;
     expect(() => runText(scenario("[60 Hz, 80 Hz]", own))).toThrow(/^protocols\.r\.encoder\.range: found/);
-    expect(runText(scenario("[60 Hz, 80 Hz]", "{ send-all: }")).warnings).toEqual([expect.stringMatching(/^encoder /)]);
-    expect(runText(scenario("[20 Hz, 80 Hz]", twoWithEncoder)).warnings).toEqual([]);
+    expect(textsOf(runText(scenario("[60 Hz, 80 Hz]", "{ send-all: }")))).toEqual([expect.stringMatching(/^encoder /)]);
+    expect(textsOf(runText(scenario("[20 Hz, 80 Hz]", twoWithEncoder)))).toEqual([]);
   });
 });

@@ -7,6 +7,7 @@ import { findUnusedSettings } from "../../../src/run/checks/unused-settings.ts";
 import { build } from "../../../src/run/setup/build.ts";
 import { DiagnosticTally } from "../../../src/study/diagnostic-tally.ts";
 import { withDiagnostics } from "../../../src/study/diagnostics.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
@@ -164,7 +165,7 @@ describe("a spreading factor with LoRaWAN", () => {
     const fixed = runText(TEXT, [...set, `radio.spreadingFactor=${factor}`]);
     const expected = runText(TEXT, [...set, `radio.preset=${preset}`]);
     expect(fixed.protocols.p.metrics).toEqual(expected.protocols.p.metrics);
-    expect(fixed.warnings).toEqual(expected.warnings);
+    expect(textsOf(fixed)).toEqual(textsOf(expected));
     expect(fixed.assumptions).toEqual(expected.assumptions);
   });
 

@@ -41,7 +41,7 @@ describe("the idle-listening warning", () => {
     const arm = ({ nodes, idleShare }) =>
       ({ circumstances: { "nodes.count": nodes }, worlds: [idle(idleShare), undefined] }) as unknown as Arm;
     const warningsOf = (arms: Arm[]) =>
-      withDiagnostics({ arms, seeds: [], warnings: [] } as unknown as Study, new DiagnosticTally()).diagnostics;
+      withDiagnostics({ arms, seeds: [] } as unknown as Study, new DiagnosticTally()).diagnostics;
     expect(
       warningsOf([
         arm({ nodes: 1, idleShare: 0.5 }),

@@ -6,7 +6,7 @@ import { runAnswer } from "../../../src/features/answer/index.ts";
 import { registerCustomKind } from "../../../src/scenario/custom-kinds.ts";
 import { concludeStudy, findRemedy } from "../../../src/study/conclusion/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
-import { codesOf, valuesOf } from "../../support/diagnostics.ts";
+import { codesOf, textsOf, valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const LINE = `title: Relays in a line, on tiny batteries
@@ -88,8 +88,8 @@ describe("projected later deaths", () => {
 
   it("add nothing to the warnings unless they are asked for", () => {
     const result = runText(LINE);
-    expect([result.warnings, runAnswer(result).warnings]).toEqual([[], []]);
-    expect(runText(LINE, [BY_MEDIAN]).warnings).toHaveLength(1);
+    expect([textsOf(result), runAnswer(result).warnings]).toEqual([[], []]);
+    expect(textsOf(runText(LINE, [BY_MEDIAN]))).toHaveLength(1);
   });
 });
 

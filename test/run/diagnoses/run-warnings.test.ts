@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { textsOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
 
 /** Each batch is a datagram of a dozen frames. */
@@ -23,7 +24,8 @@ describe("messages with more fragments than the queue holds", () => {
   });
 
   it("arrive if the queue is enlarged", () => {
-    const { warnings, protocols } = resultWith(16);
+    const { protocols, diagnostics } = resultWith(16);
+    const warnings = textsOf({ diagnostics });
     expect(protocols.coap!.metrics.deliveryRatio).toBeGreaterThan(0.9);
     expect(warnings).toEqual([]);
   });
@@ -31,7 +33,7 @@ describe("messages with more fragments than the queue holds", () => {
 
 describe("a solar panel that supplies less than its node consumes", () => {
   const inMonth = (month: string, set: readonly string[] = []) => {
-    const { warnings, diagnostics, protocols } = runText(
+    const { protocols, diagnostics } = runText(
       `
 title: A panel
 epoch: 2026-${month}-01
@@ -44,6 +46,7 @@ protocols: { send-all: }
 `,
       set,
     );
+    const warnings = textsOf({ diagnostics });
     const lastsDays = diagnostics.find(({ code }) => code === "solar-shortfall")?.values.lastsDays;
     return {
       warning: warnings.find((text) => text.includes("solar panels")),

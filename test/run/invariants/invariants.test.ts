@@ -10,7 +10,7 @@ import { DutyCycleChecker } from "../../../src/run/invariants/duty-cycle.ts";
 import { MemoryChecker } from "../../../src/run/invariants/memory.ts";
 import { MessageChecker } from "../../../src/run/invariants/messages.ts";
 import { Violations } from "../../../src/run/invariants/violation.ts";
-import { valuesOf } from "../../support/diagnostics.ts";
+import { textsOf, valuesOf } from "../../support/diagnostics.ts";
 import { withOutages } from "../../support/drawn-faults.ts";
 import { broken, violationsOf } from "../../support/invariants.ts";
 import { loraWorld } from "../../support/lora-worlds.ts";
@@ -33,7 +33,7 @@ const loraNetwork = (settings, { durationUs = 60e6 } = {}) => loraWorld(3, () =>
 function check(text: string) {
   const result = runText(`title: checked\nsensor: { kind: vibration, every: 1 min }\n${text}`, [], { isChecked: true });
   const [{ violations, metrics }] = Object.values(result.protocols);
-  return { violated: violations!.map(({ invariant }) => invariant), metrics, warnings: result.warnings };
+  return { violated: violations!.map(({ invariant }) => invariant), metrics, warnings: textsOf(result) };
 }
 
 it("reports no violation for a correct run", () => {

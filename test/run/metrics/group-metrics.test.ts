@@ -7,6 +7,7 @@ import { findMetric } from "../../../src/run/metrics/registry.ts";
 import { run } from "../../../src/run/run.ts";
 import { collectFiles } from "../../../src/scenario/file-references.ts";
 import { estimateMetric } from "../../../src/study/estimate.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { hasKind } from "../../support/kinds.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
@@ -107,6 +108,6 @@ describe("a group's source of messages", () => {
     ]);
     const { result } = run(scenario, () => log);
     expect(result.protocols.p.metrics.groups.logged.transmissions).toBe(5);
-    expect(result.warnings.filter((warning) => warning.includes("temp_degF"))).toHaveLength(1);
+    expect(textsOf(result).filter((warning) => warning.includes("temp_degF"))).toHaveLength(1);
   });
 });

@@ -6,6 +6,7 @@ import { countInFlight } from "../../../src/run/metrics/settling.ts";
 import { RunRecord } from "../../../src/run/recorders/run-record.ts";
 import { findIneligibleArms } from "../../../src/study/conclusion/ranking.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const S = 1e6;
@@ -114,7 +115,7 @@ protocols: { send-all: }
       settledDeliveryRatio: 1,
     });
     // The other warning is about the late first estimates.
-    expect(slow.warnings.length).toBe(runText(SLOW.replace("5 min", "5 ms")).warnings.length + 2);
+    expect(textsOf(slow).length).toBe(textsOf(runText(SLOW.replace("5 min", "5 ms"))).length + 2);
   });
 
   it("excludes messages sent during the warm-up, even if they arrive after it", () => {

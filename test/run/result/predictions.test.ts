@@ -44,7 +44,7 @@ describe("a prediction", () => {
         tally.add(id, at, { cell, seed: `${at}` }, [withLevelAfterRuns(diagnose("few-spare-anchors", ""), [run])]);
       return { id, protocol: "p", circumstances: { "nodes.count": cell }, choices: {}, worlds };
     });
-    const { diagnostics } = withDiagnostics({ arms, axes: [], seeds: [], warnings: [] } as unknown as Study, tally);
+    const { diagnostics } = withDiagnostics({ arms, axes: [], seeds: [] } as unknown as Study, tally);
     expect(diagnostics).toMatchObject([
       { level: "note", values: { arms: ["some"], runs: 2 } },
       { level: "warning", values: { arms: ["none"], runs: 2 } },

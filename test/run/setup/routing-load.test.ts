@@ -1,5 +1,6 @@
 // RPL routing over slow LoRa links, where its own control traffic can fill the channel. Tests apply overrides as `--set` does.
 import { expect, it } from "vitest";
+import { textsOf } from "../../support/diagnostics.ts";
 import { ifKind } from "../../support/kinds.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -22,7 +23,8 @@ const predictedLoad = (warnings: readonly string[]) =>
   Number(/routing: rpl\D*(\d+) %/.exec(warnings.join())?.[1] ?? 0) / 100;
 
 it("warns of RPL's channel load on LoRa, with an estimate close to the measured load", () => {
-  const { warnings, protocols } = run([]);
+  const { protocols, diagnostics } = run([]);
+  const warnings = textsOf({ diagnostics });
   const { max } = protocols.deadband.metrics.channelLoad!;
   expect(predictedLoad(warnings) / max).toBeGreaterThan(0.7);
   expect(predictedLoad(warnings) / max).toBeLessThan(1.1);
@@ -31,7 +33,7 @@ it("warns of RPL's channel load on LoRa, with an estimate close to the measured 
 it.each(["routing=known", "radio.preset=ShortFast", ...ifKind("meshtastic", "protocols={ meshtastic: }")])(
   "gives no such warning with %s",
   (change) => {
-    expect(predictedLoad(run([change]).warnings)).toBe(0);
+    expect(predictedLoad(textsOf(run([change])))).toBe(0);
   },
 );
 
@@ -41,7 +43,13 @@ it.each([
   ["always-on", "{ who: node-1, at: 2 min, for: 5 s }"],
 ])("a LoRaWAN device with listening: %s delivers again after %s", (listening, fault) => {
   const set = ["nodes={ count: 1, placement: line }", `radio={ kind: lora, preset: DR5, listening: ${listening} }`];
-  const { protocols, warnings } = run([...set, "sensor.every=1 min", "protocols={ send-all: }", `faults=[${fault}]`]);
+  const { protocols, diagnostics } = run([
+    ...set,
+    "sensor.every=1 min",
+    "protocols={ send-all: }",
+    `faults=[${fault}]`,
+  ]);
+  const warnings = textsOf({ diagnostics });
   // Of 60 samples, the longest outage loses about ten.
   expect(protocols["send-all"].metrics.deliveries).toBeGreaterThanOrEqual(48);
   // LoRaWAN devices do not run RPL, so a warning is expected.

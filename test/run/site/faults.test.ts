@@ -1,6 +1,7 @@
 // Injected outages on a grid of eight sensors. A fault's default kind is `down`; `at` gives its start, `every` a random recurrence,
 // `for` its duration, and `pick` a number of random nodes. A digest is a hash of all events of one protocol's run.
 import { describe, expect, it } from "vitest";
+import { textsOf } from "../../support/diagnostics.ts";
 import { FrameTimes } from "../../support/frame-times.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -83,7 +84,7 @@ it("rejects a fault without a unique time or with an unknown node, and warns of 
   expect(() => simulate([{ who: "relais", at: "1 min" }])).toThrow(
     /^faults\.0\.who: .*"relais".*all, relays, main-relay, leaves, gateways.*node-1 to node-8 or gateway/,
   );
-  expect(simulate([{ at: "2 h" }], SHORT).result.warnings).toContainEqual(expect.stringMatching(/^faults\[0\] never /));
+  expect(textsOf(simulate([{ at: "2 h" }], SHORT).result)).toContainEqual(expect.stringMatching(/^faults\[0\] never /));
 });
 
 it("warns about a fault entry that has less effect than it suggests", () => {

@@ -9,6 +9,7 @@ import { guestProtocol, IDLE_NODE } from "../../../sim/guest/guest-protocol.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import { runBuilt } from "../../../src/run/run.ts";
 import { build } from "../../../src/run/setup/build.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 import { violationsOf } from "../../support/invariants.ts";
 import { radioRecipe, radioWorldOf } from "../../support/radio-worlds.ts";
@@ -235,6 +236,6 @@ it("crashes and logs appear in a run's result, warnings, violations and tables",
     crashes: [{ place: "where", times: 1 }],
     violations: [{ invariant: "crash", property: "where" }],
   });
-  expect(result.warnings).toContainEqual(expect.stringContaining("why"));
+  expect(textsOf(result)).toContainEqual(expect.stringContaining("why"));
   expect(tables.logs).toMatchObject({ protocol: ["send-all"], text: [expect.stringContaining("why")] });
 });

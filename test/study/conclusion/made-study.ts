@@ -35,7 +35,6 @@ export function studyOf(arms: readonly MadeArm[], seedsRun: number, seeds = seed
     axes: [],
     arms: arms.map((arm) => madeArm(arm, seedFactors, seedsRun)),
     failures: [],
-    warnings: [],
     diagnostics: [],
     assumptions: [],
     verdict: { by: "energy" },

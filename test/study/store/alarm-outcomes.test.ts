@@ -18,7 +18,7 @@ const ARMS_PER_JOB = 16;
 const VERSION = "1";
 /** "hall", "hall/2" and "hall/3". */
 const seeds = madeSeeds(3);
-const studyIn = (store) => readStudy(store, { warnings: [], axes: [], seeds, code: PLANNED.code });
+const studyIn = (store) => readStudy(store, { axes: [], seeds, code: PLANNED.code });
 
 /** Two alarms of a log. The delay of the first depends on the seed; the second is missed. */
 const outcomesOf = (seed) => [

@@ -23,7 +23,7 @@ const newPath = () => join(folder, `${++files}.sqlite`);
 const ARMS_PER_JOB = 16;
 const seeds = madeSeeds(6);
 const createStore = () => madeStore(newPath(), madeCells(4), seeds, { events: 3, missedEvents: 1 });
-const studyIn = (store) => readStudy(store, { warnings: [], axes: [], seeds, code: PLANNED.code });
+const studyIn = (store) => readStudy(store, { axes: [], seeds, code: PLANNED.code });
 
 /** All results that a store lists, and its damage notice. */
 const listingOf = (store) => {

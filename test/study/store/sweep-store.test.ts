@@ -180,7 +180,7 @@ describe("a study read from the store", () => {
     }));
     store.plan(cells, planned);
     const axes = [{ paths: [path], steps: [[0.1], [0.2]], isChoice: true }];
-    const { arms } = readStudy(store, { warnings: [], axes, seeds: ["s"], code: "code" });
+    const { arms } = readStudy(store, { axes, seeds: ["s"], code: "code" });
     expect(arms.map(({ protocol, choices }) => [protocol, choices[path]])).toEqual([
       ["resonance", 0.1],
       ["fixed", undefined],

@@ -12,6 +12,7 @@ import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
 import { pageCharts, pageResult, provenance, samplePage, whyIds } from "../../reports/page/sample-page.ts";
+import { textsOf } from "../../support/diagnostics.ts";
 
 const page = samplePage();
 const pageWithoutCharts = samplePage({ charts: [] });
@@ -25,7 +26,7 @@ describe("the page of a run", () => {
     expect(markupOf(page)).toContain(escapeHtml(keepUnitsTogether(headline)));
     for (const { digest } of Object.values(pageResult.protocols)) expect(page).toContain(digest);
     for (const assumption of pageResult.assumptions) expect(page).toContain(escapeHtml(keepUnitsTogether(assumption)));
-    for (const warning of pageResult.warnings) expect(page).toContain(escapeHtml(keepUnitsTogether(warning)));
+    for (const warning of textsOf(pageResult)) expect(page).toContain(escapeHtml(keepUnitsTogether(warning)));
     expect(markupOf(page).replace(/<[^>]*>/g, "")).toContain(`npx ${provenance.command}`);
     expect(page).toContain(provenance.resolved);
     expect(page).toContain(provenance.files[0]!.sha256);
@@ -149,7 +150,6 @@ describe("user text", () => {
           seed: words,
           // The first name never equals its display name, so the page always has a column for the scenario's names.
           protocols: { [`mqtt-a${name}`]: { ...mqtt!, notes: [words] }, [`b${name}`]: resonance! },
-          warnings: [words],
           diagnostics: uncodedDiagnostics([words]),
           assumptions: [words],
         },

@@ -65,7 +65,6 @@ export const CASES: { readonly [name: string]: Study } = {
     title: ODD_NAME,
     description: ODD_NAME,
     command: ODD_NAME,
-    warnings: [ODD_NAME],
     diagnostics: uncodedDiagnostics([ODD_NAME]),
   },
   "one circumstance": madeUp({ circumstances: circumstancesOf({ "nodes.count": 4 }), worlds: 10 }),

@@ -92,7 +92,7 @@ function draftForContent(file: string, content: LogText, options: DraftOptions):
     unit,
     sentences: [
       formatLogSummary(summary),
-      ...summary.warnings.map((warning) => `Note: ${warning}`),
+      ...summary.diagnostics.map(({ text }) => `Note: ${text}`),
       ...(options.comparesFilters ? [...widenedDeadbandNotes(detected, readings), ...shortLogWarnings(detected)] : []),
       ...(fitted?.notes ?? []),
       ...(unreached === undefined ? [] : [unreached]),

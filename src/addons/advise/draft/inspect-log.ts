@@ -1,6 +1,6 @@
 /** Reports how a log or mesh file is parsed, for `resonance inspect`. */
 
-import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { diagnosticText } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
@@ -38,6 +38,7 @@ export interface Inspection<Summary = LogSummary | TextLogInspection> {
   /** What `--json` prints. */
   readonly data: Summary;
   readonly answer: Answer;
+  /** The lines that the command prints beside the answer. */
   readonly warnings: readonly string[];
 }
 
@@ -51,15 +52,15 @@ export function inspectLogText(log: LogText, fileName: string, hints: LogHints):
   if ("texts" in detected) {
     const gaps = findGaps(detected.recordings, Number.POSITIVE_INFINITY);
     const warnings = traceWarnings({ ...detected, gaps, traces: [], noun: "message" });
-    const data = { ...inspectTextLog(detected), ...diagnosticFields([...ofEncoding, ...warnings]) };
+    const data = { ...inspectTextLog(detected), diagnostics: [...ofEncoding, ...warnings] };
     return {
       data,
       answer: textLogAnswer(data, formatAlarmPrompt(detected)),
-      warnings: data.warnings,
+      warnings: data.diagnostics.map(diagnosticText),
     };
   }
   const data = summarizeLog(detected, [...ofEncoding, ...diagnoseRows(detected)]);
-  return { data, answer: numericLogAnswer(data), warnings: data.warnings };
+  return { data, answer: numericLogAnswer(data), warnings: data.diagnostics.map(diagnosticText) };
 }
 
 /**
@@ -104,19 +105,19 @@ function inspectLogOrMesh(file: string, hints: LogHints): Inspection<object> {
 /** Lists what is needed to read a log, in the form that recordings use. */
 function inspectOpenLog(path: string, questions: readonly ColumnQuestion[]): Inspection<object> {
   const file = baseName(path);
-  const fields = diagnosticFields(checkLogEncoding(openLog(path), file));
+  const diagnostics = checkLogEncoding(openLog(path), file);
   const undecided = questions.map(({ flag, text, choices }) => ({ flag: `--${flag}`, message: text, choices }));
   const lines = questions.flatMap((question) => formatQuestion(question).split("\n"));
   const headline = [`${printable(file)} can be read in several ways. Repeat the command with your answers.`];
   const answer = createAnswer({ headline, sections: [listing("undecided", "", lines)] });
-  return { data: { file, undecided, ...fields }, answer, warnings: fields.warnings };
+  return { data: { file, undecided, diagnostics }, answer, warnings: diagnostics.map(diagnosticText) };
 }
 
 function inspectMesh(file: string, parse: typeof parseMeshFile): Inspection<object> | undefined {
   const mesh = readMeshFile(file, parse);
   if (mesh === undefined) return undefined;
   const data = summarizeMesh(mesh, baseName(file));
-  return { data, answer: meshAnswer(data), warnings: data.warnings.map(printable) };
+  return { data, answer: meshAnswer(data), warnings: data.diagnostics.map(diagnosticText).map(printable) };
 }
 
 /** A one-sentence summary, followed by a labelled line for each detail that is not empty. */

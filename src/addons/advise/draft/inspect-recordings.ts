@@ -1,6 +1,6 @@
 /** Lists labelled recordings with their groups and states, for `resonance inspect`. */
 import { posix } from "node:path";
-import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { diagnosticText } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { count, formatCountOf } from "../../../../models/base/number-format.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type Column, createAnswer, type Row, type Table } from "../../../../reports/answer/answer.ts";
@@ -54,7 +54,7 @@ function inspectAmbiguousSet({ files, questions }: AmbiguousSetError): Inspectio
   const undecided = questions.map(({ path, message }) => ({ flag: `--${path}`, message }));
   const sections = [{ id: "undecided", title: "Needed to read them", lines: undecided.map(({ message }) => message) }];
   const answer = createAnswer({ headline, tables: [table("folder", columns, rows)], sections });
-  return { data: { files, undecided, ...diagnosticFields([]) }, answer, warnings: [] };
+  return { data: { files, undecided, diagnostics: [] }, answer, warnings: [] };
 }
 
 /** Summarises recordings. The data has all of them, and the tables the first few. */
@@ -77,8 +77,8 @@ function inspectRecordings(opened: OpenedRecordings): Inspection<object> {
   ];
   const headline = [summariseRecordings(opened), summariseSplit(opened)];
   const sections = [{ id: "inferred", title: "Inferred", lines: notes }];
-  const data = { sensor, window, recordings, groups, states, inferred: notes, ...diagnosticFields(diagnostics) };
-  return { data, answer: createAnswer({ headline, tables, sections }), warnings: data.warnings };
+  const data = { sensor, window, recordings, groups, states, inferred: notes, diagnostics };
+  return { data, answer: createAnswer({ headline, tables, sections }), warnings: diagnostics.map(diagnosticText) };
 }
 
 function windowTable(noun: string, counts: readonly WindowCount[]): Table {

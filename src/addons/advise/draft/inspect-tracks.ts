@@ -1,6 +1,6 @@
 /** Adds a file's tracks to what `resonance inspect` reports. */
 
-import { diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { diagnosticText } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { encodingWarnings } from "../../../../models/data/table/invalid-bytes.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
@@ -31,12 +31,12 @@ export function inspectTracks(path: string, isReadOtherwise: boolean) {
     projectTracks([readTracks(text, file, importTracks)]);
     const summary = summariseTracks(file, file.toTracks());
     if (summary.moving.length === 0 && (isReadOtherwise || !MARKED_FORMATS.includes(file.format))) return undefined;
-    const fields = diagnosticFields([...encodingWarnings(text, baseName(path)), ...file.diagnostics]);
+    const diagnostics = [...encodingWarnings(text, baseName(path)), ...file.diagnostics];
     const answer = createAnswer({ headline: [printable(formatTrackSummary(summary))] });
     return {
-      data: { tracks: { ...summary, diagnostics: file.diagnostics }, ...fields },
+      data: { tracks: { ...summary, diagnostics: file.diagnostics }, diagnostics },
       answer,
-      warnings: fields.warnings.map(printable),
+      warnings: diagnostics.map(diagnosticText).map(printable),
     };
   } catch (error) {
     const isTrackFile = MARKED_FORMATS.includes(file.format) || (file.format === "table" && file.rows.length > 0);

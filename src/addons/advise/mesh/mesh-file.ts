@@ -1,6 +1,6 @@
 /** Reads a mesh file and summarises it. */
 
-import { type Diagnostic, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import type { Diagnostic } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { sumBy } from "../../../../models/base/sums.ts";
 import type { Mesh, MeshRole } from "../../../../models/data/site/mesh.ts";
 import { meshDiagnostics } from "../../../../models/data/site/site-notes.ts";
@@ -39,7 +39,6 @@ export interface MeshSummary {
   readonly hardware: { readonly [name: string]: number };
   readonly onMains: readonly string[];
   /** What reading dropped, assumed or converted. */
-  readonly warnings: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -71,9 +70,7 @@ export function summarizeMesh({ kind, ...mesh }: ParsedMesh, file: string): Mesh
     apart: hasAllLinks ? findDisconnected(graph, names, new Set(isolated)) : [],
     hardware,
     onMains: nodes.filter(({ isOnMains }) => isOnMains === true).map(({ name }) => name),
-    ...diagnosticFields(
-      meshDiagnostics(mesh).map((diagnostic) => ({ ...diagnostic, values: { file, ...diagnostic.values } })),
-    ),
+    diagnostics: meshDiagnostics(mesh).map((diagnostic) => ({ ...diagnostic, values: { file, ...diagnostic.values } })),
   };
 }
 

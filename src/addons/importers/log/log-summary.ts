@@ -1,6 +1,6 @@
 /** Summary of a parsed numeric log, as a JSON object and as one line of text. */
 
-import { type Diagnostic, diagnose, diagnosticFields } from "../../../../models/base/diagnostics/diagnostic.ts";
+import { type Diagnostic, diagnose } from "../../../../models/base/diagnostics/diagnostic.ts";
 import { formatCoarseDuration } from "../../../../models/base/durations.ts";
 import { count, duration, formatCountOf } from "../../../../models/base/number-format.ts";
 import { capital } from "../../../../models/base/text-format.ts";
@@ -49,7 +49,6 @@ export interface LogSummary {
   readonly last: LogReading;
   readonly min: number;
   readonly max: number;
-  readonly warnings: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -74,10 +73,10 @@ export function summarizeLog(
     ...{ otherValues, rows: rows.values.length, nodes: rows.nodeNames ?? [] },
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
-    ...diagnosticFields([
+    diagnostics: [
       ...notes.map((note) => diagnose("log-reading", `${capital(note)}.`, { values: { file: fileName } })),
       ...diagnostics,
-    ]),
+    ],
   };
 }
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { understood } from "../../importers/log/support.ts";
 
 /** Ten days of readings from two rooms; the second stops after `days`. */
@@ -12,11 +13,11 @@ function rooms(days) {
 
 describe("a sensor that stopped before the end of its log", () => {
   it("is reported with the length of the gap", () => {
-    const { warnings } = understood(rooms(6), { value: "all" });
+    const warnings = textsOf(understood(rooms(6), { value: "all" }));
     expect(warnings).toContainEqual(expect.stringContaining(": Fleisch (4 d);"));
   });
 
   it("is not reported if all sensors last to the end", () => {
-    expect(understood(rooms(10), { value: "all" }).warnings).toEqual([]);
+    expect(textsOf(understood(rooms(10), { value: "all" }))).toEqual([]);
   });
 });

@@ -55,7 +55,7 @@ async function runStage({ hasSameSettings, isComplete = true }) {
   const run = async (_stage, _text, { plan }) => {
     const ran = plan.cells().map(({ arms: [{ key, protocol }] }) => ({ id: key, protocol, worlds: [{ energyJ: 2 }] }));
     studySizes.push(ran.length);
-    return { study: { arms: ran, warnings: [], diagnostics: [] }, isWhole: isComplete };
+    return { study: { arms: ran, diagnostics: [] }, isWhole: isComplete };
   };
   const recommendation = {
     ...{ best, selected: best[1], decision: { leaders: best }, study: { durationS: 86_400, seeds: ["1"], arms } },

@@ -14,7 +14,7 @@ import { networkConnectivity } from "../../../../src/run/plan/connectivity.ts";
 import { run } from "../../../../src/run/run.ts";
 import { build } from "../../../../src/run/setup/build.ts";
 import { temporaryFolder } from "../../../cli/temporary.ts";
-import { codesOf, valuesOf } from "../../../support/diagnostics.ts";
+import { codesOf, textsOf, valuesOf } from "../../../support/diagnostics.ts";
 import { EXAMPLES } from "../../importers/mesh/examples.ts";
 
 const temporary = temporaryFolder();
@@ -60,7 +60,7 @@ describe("a flaw in a table", () => {
     ["node,neighbour,pdr\na,b,0.9\nb,c,", /usable quality: c → b/],
     ["node,neighbour,lqi\na,b,90\nb,c,", /LQI of 0.*c → b/],
   ])("gives a warning: %j", (text, note) => {
-    expect(inspected(text).warnings).toContainEqual(expect.stringMatching(note));
+    expect(textsOf(inspected(text))).toContainEqual(expect.stringMatching(note));
   });
 });
 
@@ -116,7 +116,7 @@ describe("the warnings of a file parser", () => {
     ["a node without a position", "name,x,y\ngateway,0,0\na,5,0\nlost,,\n", PLACEMENT, "lost"],
     ["Cooja's range", DISK, TOPOLOGY, "50 m"],
   ])("reach every command, and survive in the copy of the input: %s", (_name, text, network, subject) => {
-    const { warnings } = inspected(text);
+    const warnings = textsOf(inspected(text));
     expect(warnings.join()).toContain(subject);
     const copy = open(text, network).text("mesh.txt");
     const reports = [
@@ -136,7 +136,7 @@ describe("the warnings of a file parser", () => {
 
   it("are absent if the file is simulated as written", () => {
     const text = "node,neighbour,snr\ngateway,a,14\na,gateway,12\n";
-    expect([inspected(text).warnings, simulated(text).diagnostics]).toEqual([[], []]);
+    expect([textsOf(inspected(text)), simulated(text).diagnostics]).toEqual([[], []]);
   });
 
   it("name the nodes that only a file of positions has", () => {
@@ -173,7 +173,8 @@ describe("the simulated network", () => {
         `<edge><source>${from}</source><dest><radio>${to}</radio><ratio>${ratio}</ratio></dest></edge>`,
     );
     const { scenario, text } = open(cooja(edges.join("")), TOPOLOGY, ["topology.gatewayNodes=[mote-1]"]);
-    const { protocols, warnings } = run(scenario, text).result;
+    const { protocols, diagnostics } = run(scenario, text).result;
+    const warnings = textsOf({ diagnostics });
     expect(protocols["send-all"].metrics.deliveryRatio).toBeCloseTo(1 / 3, 1);
     expect(warnings.join()).toContain("mote-3, mote-4");
   });

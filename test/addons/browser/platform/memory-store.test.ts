@@ -12,6 +12,7 @@ import { planStudy } from "../../../../src/features/sweep/study-plan.ts";
 import { simulateJob } from "../../../../src/platform/node/simulate-job.ts";
 import { runStudy } from "../../../../src/study/runner.ts";
 import { MemoryStore } from "../../../../src/study/store/memory-store.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
 
 // Simulates in this thread instead of in workers.
@@ -55,6 +56,6 @@ protocols: { send-all: { route: flood, ttl: 3 } }
   const request = { file, set: ["nodes.count=3,4,5"], seed: undefined, seeds: 1 };
   const { study } = await sweep(request, join(folder, "chain"), await codeIdentity(), { workers: 1 });
   // With a TTL of 3, node-4 is the first that cannot reach the gateway.
-  expect(study.warnings.filter((one) => one.includes("node-4"))).toEqual([expect.stringContaining("nodes.count=4")]);
-  expect((await inMemory(request)).warnings).toEqual(study.warnings);
+  expect(textsOf(study).filter((one) => one.includes("node-4"))).toEqual([expect.stringContaining("nodes.count=4")]);
+  expect(textsOf(await inMemory(request))).toEqual(textsOf(study));
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { detectLog } from "../../../../src/addons/importers/log/detect-log.ts";
 import { headingUnitWarnings } from "../../../../src/addons/recordings/models/sensor/csv/csv-warnings.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { lines, type Reading, understood } from "./support.ts";
 
 const json = (make: (reading: Reading) => unknown) => lines((r) => JSON.stringify(make(r)));
@@ -12,7 +13,7 @@ describe("the only column besides the time", () => {
     "is read, even under the heading %s",
     (name) => {
       const log = understood(`time,${name}\n${lines((r) => `${r.iso},${r.value}`)}`);
-      expect([log.value, log.warnings]).toEqual([name, []]);
+      expect([log.value, textsOf(log)]).toEqual([name, []]);
     },
   );
 });

@@ -1,6 +1,7 @@
 /** Duplicate column names, and tables with one column per sensor. */
 
 import { describe, expect, it } from "vitest";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { choicesOf, lines, understood } from "./support.ts";
 
 // `understood` detects a log's format and summarises it. `lines` writes 12 rows: `value` peaks at 23.1, `other` at 44.
@@ -31,7 +32,7 @@ describe("a table with a column for each sensor", () => {
         1,
       ]);
       expect([log.first.value, log.last.node, log.min]).toEqual([21.4, "Loft", 4.2]);
-      expect(log.warnings).toEqual([]);
+      expect(textsOf(log)).toEqual([]);
     }
     expect(() => understood(text, { value: "Loft + Attic" })).toThrow(/no column "Attic".*Cellar/);
     expect(() => understood(text, { value: "all", node: "Battery" })).toThrow(/^value: .*several columns.*"Battery"/);

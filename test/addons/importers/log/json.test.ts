@@ -4,6 +4,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRecord } from "../../../../models/data/table/records.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { choicesOf, lines, READINGS, understood } from "./support.ts";
 
 // The third key and its value contain braces and a quote, which must not be taken for JSON structure.
@@ -28,7 +29,7 @@ describe("a JSON log", () => {
     ["with a truncated last line", `${lines((r) => JSON.stringify(object(r)))}{"time":"2026-03-`],
   ])("is read %s", (_, text) => {
     const log = understood(text);
-    expect([log.rows, log.periodS, log.warnings]).toEqual([12, 600, []]);
+    expect([log.rows, log.periodS, textsOf(log)]).toEqual([12, 600, []]);
     expect(log.first).toMatchObject({ time: "2026-03-14T13:00:00Z", value: 21.4 });
     expect(log.last).toMatchObject({ time: "2026-03-14T14:50:00Z", value: 21.1 });
   });

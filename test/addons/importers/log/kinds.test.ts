@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { formatLogSummary } from "../../../../src/addons/importers/log/log-summary.ts";
 import { thrownBy } from "../../../input/support.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { choicesOf, lines, understood } from "./support.ts";
 
 /** Drops leading zeros, as simple loggers do: "13:0:0". */
@@ -105,7 +106,7 @@ describe("a log", () => {
     expect([log.rows, log.periodS, log.node]).toEqual([12, 600, null]);
     expect(log.first).toEqual({ time: "2026-03-14T13:00:00Z", value: 21.4, node: null });
     expect(log.last).toEqual({ time: "2026-03-14T14:50:00Z", value: 21.1, node: null });
-    expect(log.warnings).toEqual([]);
+    expect(textsOf(log)).toEqual([]);
   });
 
   it.each([
@@ -128,7 +129,13 @@ describe("a log", () => {
       value: "temperature",
       node: "dev_eui",
     });
-    expect(log).toMatchObject({ rows: 12, periodS: 600, value: "temperature", nodes: ["a84041000181"], warnings: [] });
+    expect(log).toMatchObject({
+      rows: 12,
+      periodS: 600,
+      value: "temperature",
+      nodes: ["a84041000181"],
+      diagnostics: [],
+    });
   });
 
   it("asks for the unit of small numbers as timestamps, even if their column is named", () => {
@@ -141,7 +148,7 @@ describe("a log", () => {
   it("accepts times of day without a date, across midnight", () => {
     const log = understood("Time,T\n22:00,1\n23:00,2\n0:00,3\n1:00,4\n");
     expect([log.spanS, log.last.value]).toEqual([3 * 3600, 4]);
-    expect(log.warnings.join()).toContain("no date");
+    expect(textsOf(log).join()).toContain("no date");
   });
 
   it("accepts times of day without a date, newest first and across midnight", () => {
@@ -160,20 +167,20 @@ describe("a log", () => {
     ["days in each row", (h: number) => `${Math.floor(h / 24)} days ${twoDigits(h % 24)}:00:30`],
   ])("accepts elapsed time with %s", (_, formatElapsed) => {
     const log = understood(`time;temp\n${lines((r) => `${formatElapsed(7 * r.i)};${r.value}`)}`);
-    expect([log.rows, log.spanS, log.periodS, log.warnings]).toEqual([12, 77 * 3600, 7 * 3600, []]);
+    expect([log.rows, log.spanS, log.periodS, textsOf(log)]).toEqual([12, 77 * 3600, 7 * 3600, []]);
     expect(formatLogSummary(log)).toContain("first 21.4 at 0:00:30, last 21.1 at 77:00:30");
   });
 
   it("reads mm:ss if the header specifies it, and otherwise hh:mm with a warning", () => {
     const rows = lines((r) => `${5 * r.i}:30;${r.value}`);
-    expect(understood(`Elapsed (mm:ss);temp\n${rows}`)).toMatchObject({ rows: 12, spanS: 55 * 60, warnings: [] });
+    expect(understood(`Elapsed (mm:ss);temp\n${rows}`)).toMatchObject({ rows: 12, spanS: 55 * 60, diagnostics: [] });
     expect(
       understood(`Elapsed (mm:ss);temp\n${lines((r) => `${twoDigits(r.i)}:${10 + r.i}.50;${r.value}`)}`).periodS,
     ).toBe(61);
     const hours = understood(`time;temp\n${rows}`);
-    expect([hours.spanS, hours.warnings]).toEqual([55 * 3600, [expect.stringContaining('--timestamp "time (mm:ss)"')]]);
+    expect([hours.spanS, textsOf(hours)]).toEqual([55 * 3600, [expect.stringContaining('--timestamp "time (mm:ss)"')]]);
     const minutes = understood(`time;temp\n${rows}`, { timestamp: "time (mm:ss)" });
-    expect([minutes.time, minutes.spanS, minutes.warnings]).toEqual(["time", 55 * 60, []]);
+    expect([minutes.time, minutes.spanS, textsOf(minutes)]).toEqual(["time", 55 * 60, []]);
   });
 
   it("does not mistake a duration column for the time of day", () => {
@@ -196,7 +203,7 @@ describe("a log", () => {
     const text = `${names},temp\n${rows.join("\n")}\n`;
     for (const hints of [{}, { timestamp: names.replaceAll(",", " + ") }]) {
       const log = understood(text, hints);
-      expect([log.value, log.warnings]).toEqual(["temp", []]);
+      expect([log.value, textsOf(log)]).toEqual(["temp", []]);
       expect([log.first.time, log.last.time]).toEqual(["2026-03-14T13:00:01.007Z", "2026-03-14T13:00:02.900Z"]);
     }
     expect(understood(text, { value: names.split(",").at(-1)! }).last.value).toBe(900 * unit); // used as the value column on request
@@ -249,7 +256,7 @@ describe("thousands separators", () => {
     ["1 004", ["1 004", "980"], [980, 1004]],
     ["exactly three decimal places", ["1.004", "1.25"], [1.004, 1.25]],
   ])("are distinguished from decimal separators: %s", (_, cells, [min, max]) => {
-    expect(log(cells)).toMatchObject({ min, max, warnings: [] });
+    expect(log(cells)).toMatchObject({ min, max, diagnostics: [] });
   });
 
   it("are not assumed if --decimal point contradicts the data, which is an error", () => {
@@ -260,8 +267,8 @@ describe("thousands separators", () => {
 
   it("produce a warning if they are ambiguous", () => {
     const ambiguous = log(["1.004", "1.230"]);
-    expect([ambiguous.max, ambiguous.warnings.join()]).toEqual([1.23, expect.stringContaining("--decimal comma")]);
-    expect(log(["1.004", "1.230"], ",").warnings).toEqual([]); // a column separator is not a decimal comma
+    expect([ambiguous.max, textsOf(ambiguous).join()]).toEqual([1.23, expect.stringContaining("--decimal comma")]);
+    expect(textsOf(log(["1.004", "1.230"], ","))).toEqual([]); // a column separator is not a decimal comma
   });
 });
 

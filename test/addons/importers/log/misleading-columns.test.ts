@@ -55,7 +55,7 @@ it.each([
 describe("--value all", () => {
   it("reads columns with and without exponents", () => {
     const text = `time,p-1,p-2\n${lines(({ iso, value }) => `${iso},${value.toExponential(2).replace("e+", "E+0")},${value}`)}`;
-    expect(understood(text, { value: "all" })).toMatchObject({ nodes: ["p-1", "p-2"], rows: 24, warnings: [] });
+    expect(understood(text, { value: "all" })).toMatchObject({ nodes: ["p-1", "p-2"], rows: 24, diagnostics: [] });
   });
 });
 

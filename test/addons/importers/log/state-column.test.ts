@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "vitest";
 import { readRows } from "../../../../src/addons/recordings/models/recording/rows.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { choicesOf, lines, understood } from "./support.ts";
 
 // `lines` writes one row for each of 12 readings with index `r.i`; `understood` detects the log's format and returns a summary.
@@ -15,7 +16,7 @@ describe("a binary state column", () => {
       { value: "contact", node: "none" },
     );
     expect(log).toMatchObject({ value: "contact", node: null, rows: 12, min: 0, max: 1, first: { value: 1 } });
-    expect(log.warnings).toEqual([expect.stringMatching(/"contact".* 0 .*false.* 1 .*true/)]);
+    expect(textsOf(log)).toEqual([expect.stringMatching(/"contact".* 0 .*false.* 1 .*true/)]);
   });
 
   it.each([

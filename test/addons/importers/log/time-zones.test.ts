@@ -3,6 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { toLogText } from "../../../../models/data/table/sample.ts";
 import { detectAnyLog } from "../../../../src/addons/importers/log/detect-log.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { understood } from "./support.ts";
 
 /** Rows in Berlin local time, by default half-hourly: 12 hours give 24 rows, which span 11.5 h. */
@@ -27,7 +28,7 @@ describe("local times", () => {
     for (const from of ["2026-03-28T20:00:00Z", "2026-10-24T20:00:00Z"]) {
       const log = understood(berlin(from, 12), { timezone: "Europe/Berlin" });
       expect([log.first.time, log.spanS, log.periodS]).toEqual([from.replace(".000", ""), 11.5 * 3600, 1800]);
-      expect(log.warnings).toEqual([]);
+      expect(textsOf(log)).toEqual([]);
     }
   });
 
@@ -48,7 +49,7 @@ describe("local times", () => {
   it("with a repeated hour in autumn are detected without --timezone", () => {
     const log = understood(berlin("2026-10-24T20:00:00Z", 12));
     expect([log.spanS, log.periodS]).toEqual([11.5 * 3600, 1800]);
-    expect(log.warnings.join()).toContain("--timezone");
+    expect(textsOf(log).join()).toContain("--timezone");
     expect(log.zone).toEqual(["+00:00", "-01:00 from 2026-10-25T03:00:00Z"]);
   });
 

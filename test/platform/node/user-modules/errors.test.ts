@@ -5,7 +5,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { calledIn } from "../../../cli/call.ts";
-import { valuesOf } from "../../../support/diagnostics.ts";
+import { textsOf, valuesOf } from "../../../support/diagnostics.ts";
 import { sweepHere } from "../../../support/threads-here.ts";
 import { GOSSIP, gossipWith, lineOf, projects, SCENARIO } from "./project.ts";
 
@@ -172,12 +172,12 @@ describe("nondeterministic code", () => {
 
 it("warns of readings that arrive without having been published", async () => {
   const { stdout } = await runOf(gossipWith("host.published(", "void ("), "--json");
-  expect(JSON.parse(stdout).warnings.join()).toMatch(/^mine: .* --check gives details/);
+  expect(textsOf(JSON.parse(stdout)).join()).toMatch(/^mine: .* --check gives details/);
 });
 
 it("warns if nothing is delivered", async () => {
   const { stdout } = await runOf(gossipWith("host.deliver(", "void ("), "--json");
-  expect(JSON.parse(stdout).warnings.join()).toContain("call host.deliver");
+  expect(textsOf(JSON.parse(stdout)).join()).toContain("call host.deliver");
 });
 
 it("names the user's line also if the module imports the simulator by path", async () => {

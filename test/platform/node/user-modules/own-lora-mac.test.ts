@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { hunt, loadScenario, run } from "../../../../src/index.ts";
 import { called } from "../../../cli/call.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { projects } from "./project.ts";
 
 /** ALOHA that drops duplicates. */
@@ -49,7 +50,8 @@ const resultOf = (...set: string[]) => run(loadScenario(fileOf(), { set }), { is
 
 describe("a protocol with its own MAC on LoRa", () => {
   it.each(["ShortFast", "DR5"])("delivers with the preset %s, and passes the checks", (preset) => {
-    const { protocols, warnings } = resultOf(`radio.preset=${preset}`);
+    const { protocols, diagnostics } = resultOf(`radio.preset=${preset}`);
+    const warnings = textsOf({ diagnostics });
     expect(protocols.mine.violations).toEqual([]);
     expect(protocols.mine.metrics.deliveryRatio).toBeGreaterThan(0.9);
     expect(warnings.join()).not.toContain("radio.region");
@@ -71,7 +73,7 @@ describe("a protocol with its own MAC on LoRa", () => {
     expect(limited.protocols.mine.violations).toEqual([]);
     expect(limited.protocols.mine.unchecked).toContain("duty-cycle");
     expect(limited.protocols.mine.metrics.airtimeS).toBe(free.protocols.mine.metrics.airtimeS);
-    expect([limited, free].map(({ warnings }) => /duty-cycle.*radio\.region/.test(warnings.join("\n")))).toEqual([
+    expect([limited, free].map((result) => /duty-cycle.*radio\.region/.test(textsOf(result).join("\n")))).toEqual([
       true,
       false,
     ]);
@@ -80,7 +82,7 @@ describe("a protocol with its own MAC on LoRa", () => {
   it("bypasses the built-in MAC's settings, and is warned of them", () => {
     const changed = resultOf("radio.access=aloha", "radio.dutyCycle=silence");
     expect(changed.protocols.mine.digest).toEqual(resultOf().protocols.mine.digest);
-    expect(changed.warnings.join()).toContain("radio.access, radio.dutyCycle");
+    expect(textsOf(changed).join()).toContain("radio.access, radio.dutyCycle");
   });
 
   it("loses frames to a jammer", () => {

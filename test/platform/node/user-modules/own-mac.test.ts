@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { hunt, loadScenario, run } from "../../../../src/index.ts";
 import { read } from "../../../../src/tools/project.ts";
 import { called } from "../../../cli/call.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { projects } from "./project.ts";
 
 const TDMA = read("scenarios/own/tdma.ts");
@@ -78,7 +79,7 @@ describe("a protocol with its own MAC", () => {
 
   it("is warned once of refused calls, unless the radio was busy", () => {
     const send = (atUs: number) => `host.phy.transmit(Uint8Array.of(7), ${atUs});`;
-    const warningsOf = (code: string) => resultOf(starting(code)).warnings.filter((one) => one.includes("refused"));
+    const warningsOf = (code: string) => textsOf(resultOf(starting(code))).filter((one) => one.includes("refused"));
     expect(warningsOf(send(0) + send(0))).toEqual([]);
     expect(warningsOf(`${send(1)} host.phy.configure({ powerDbm: 30 })`)).toEqual([
       expect.stringMatching(/transmit.*5 in all.*192 µs.*configure.*radio\.txPower/),
@@ -94,7 +95,7 @@ describe("a protocol with its own MAC", () => {
   it("bypasses the built-in MAC's settings, and is warned of them", () => {
     const changed = resultOf(TDMA, "radio.retries=1", "security=link");
     expect(changed.protocols.mine.digest).toEqual(resultOf(TDMA).protocols.mine.digest);
-    expect(changed.warnings.join()).toContain("radio.retries, security");
+    expect(textsOf(changed).join()).toContain("radio.retries, security");
   });
 
   it.each([

@@ -6,6 +6,7 @@ import { RADIO_MODE, TO_ALL } from "../../../../sim/net/air/channel-types.ts";
 import { defineProtocol } from "../../../../sim/protocol/custom/define-protocol.ts";
 import { frameWakeC } from "../../../../sim/radio/ieee802154/wake-up-charge.ts";
 import { registerCustomKind } from "../../../../src/scenario/custom-kinds.ts";
+import { textsOf } from "../../../support/diagnostics.ts";
 import { runText } from "../../../support/scenarios.ts";
 import { ALWAYS_ON, Harness } from "./harness.ts";
 
@@ -123,7 +124,8 @@ protocols: { p: { kind: ${kind} } }`,
   const ignored = (radio: string) => run(radio).diagnostics.find(({ code }) => code === "radio-stays-on")?.values.nodes;
 
   it("pays for ten wake-ups and back-offs, and keeps the energy invariant", () => {
-    const { protocols, warnings } = run("{ kind: ieee802154, listening: always-on }");
+    const { protocols, diagnostics } = run("{ kind: ieee802154, listening: always-on }");
+    const warnings = textsOf({ diagnostics });
     const { idleListening } = protocols.p.metrics.energyByStateJ;
     const wakeJ = frameWakeC(nrf52840, 0) * nrf52840.supplyV;
     // The longest back-off, the CCA and the turnaround.
@@ -141,7 +143,7 @@ protocols: { p: { kind: ${kind} } }`,
   });
 
   it("is warned that drivesRadio does not bypass the MAC", () => {
-    const { warnings } = run("{ kind: ieee802154, listening: always-on }", driving);
+    const warnings = textsOf(run("{ kind: ieee802154, listening: always-on }", driving));
     expect(warnings).toEqual([expect.stringContaining("usesPhy")]);
   });
 });

@@ -5,6 +5,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeBeacon, encodeBeacon } from "../../../../../sim/protocol/resonance/phase-locking/beacon.ts";
 import { returnPace, updateRate } from "../../../../../sim/protocol/resonance/phase-locking/rate-consensus.ts";
+import { textsOf } from "../../../../support/diagnostics.ts";
 import { assertProperty, checkProperty, reach } from "../../../../support/properties.ts";
 import { runText } from "../../../../support/scenarios.ts";
 
@@ -169,7 +170,7 @@ protocols: { por: {} }
   it("is 1 at 100 ppm, with one warning about the setting", () => {
     const [usual, poor] = [runWithDriftPpm(20), runWithDriftPpm(100)];
     expect([usual, poor].map(({ protocols }) => protocols.por.metrics.withinGuardShare)).toEqual([1, 1]);
-    expect(poor.warnings.length - usual.warnings.length).toBe(1);
+    expect(textsOf(poor).length - textsOf(usual).length).toBe(1);
   });
 
   it.each([

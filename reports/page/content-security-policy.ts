@@ -1,5 +1,5 @@
 /** Content security policy (CSP) of generated pages. */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 
 /**
  * Builds a policy that allows exactly these scripts and styles, `data:` and `blob:` images, and no network access.
@@ -23,7 +23,7 @@ export function buildContentSecurityPolicy(
 
 /** Returns the CSP hash source of a script or style. */
 export function cspHash(text: string): string {
-  return `'sha256-${createHash("sha256").update(text, "utf8").digest("base64")}'`;
+  return `'sha256-${hash("sha256", text, "base64")}'`;
 }
 
 /** Makes a script safe to inline: escapes `</script` and `<!--`, and removes source map references. */

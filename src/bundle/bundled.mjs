@@ -59,11 +59,9 @@ export function stateOfSources() {
 
 /** A digest of the names and contents of all sources, the same in any folder. */
 export function digestOfSources() {
-  const { createHash } = process.getBuiltinModule("crypto");
+  const { hash } = process.getBuiltinModule("crypto");
   const paths = sources().map(pathOf);
-  return createHash("sha256")
-    .update(paths.map((path) => `${path} ${digestOf(path)}`).join("\n"))
-    .digest("hex");
+  return hash("sha256", paths.map((path) => `${path} ${digestOf(path)}`).join("\n"));
 }
 
 /** Whether the sources match a recorded state. Files with a new timestamp (copied, checked out again) are compared by digest. */
@@ -110,8 +108,6 @@ function pathOf(line) {
 
 /** SHA-256 of a file. `crypto` is loaded lazily, since most starts do not need it. */
 function digestOf(path) {
-  const { createHash } = process.getBuiltinModule("crypto");
-  return createHash("sha256")
-    .update(readFileSync(`${PACKAGE_ROOT}/${path}`))
-    .digest("hex");
+  const { hash } = process.getBuiltinModule("crypto");
+  return hash("sha256", readFileSync(`${PACKAGE_ROOT}/${path}`));
 }

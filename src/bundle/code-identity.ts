@@ -2,7 +2,7 @@
  * Hash of the simulation code, which keys stored results. A behaviour change invalidates them; changes to comments, formatting, types or
  * documentation do not.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { resolve } from "node:path";
 import { ADDONS } from "../addons/assembled.ts";
 import { digestOfSources } from "./bundled.mjs";
@@ -57,7 +57,7 @@ function identityWith({ core, addons }: CodeHashes, names: readonly string[]): s
 }
 
 function hashOf(text: string): string {
-  return createHash("sha256").update(text).digest("hex").slice(0, HEX_DIGITS);
+  return hash("sha256", text).slice(0, HEX_DIGITS);
 }
 
 /**

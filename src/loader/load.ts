@@ -1,9 +1,9 @@
 /** Parses and validates scenario text with overrides, returning a frozen scenario or all its problems. */
 
-import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import { BoundedCache } from "../../models/base/bounded-cache.ts";
 import { shellCommand } from "../../models/base/shell-command.ts";
+import { sha256Hex } from "../run/store/sha256.ts";
 import { findCustomKindUses } from "../scenario/custom-modules.ts";
 import { SettingsDecoder } from "../scenario/decode.ts";
 import { CHANNEL_KEYS } from "../scenario/describe-channel.ts";
@@ -305,7 +305,7 @@ function parseText(input: string | Uint8Array, file: string) {
   // A numeric seed is taken as written: 1e3 is not 1000, and no digit is lost.
   if (typeof root.seed === "number")
     (root as MutableSettings).seed = locator.locate(["seed"]).source ?? String(root.seed);
-  return { ok: true as const, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
+  return { ok: true as const, text, sha256: sha256Hex(text), root, locator };
 }
 
 function adoptData(data: object) {
@@ -313,7 +313,7 @@ function adoptData(data: object) {
   const root: MutableSettings = JSON.parse(text);
   if (typeof root.seed === "number") root.seed = String(root.seed);
   const locator = { locate: () => ({ line: 1, column: 1, isExact: false, source: undefined }) };
-  return { ok: true as const, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
+  return { ok: true as const, text, sha256: sha256Hex(text), root, locator };
 }
 
 function failure(problems: readonly ScenarioProblem[]): LoadResult {

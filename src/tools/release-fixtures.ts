@@ -3,7 +3,7 @@
  * Usage: node src/tools/release-fixtures.ts [CHECKOUT]. The checkout of the release defaults to this one.
  */
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempDisposableSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { zipSync } from "fflate";
@@ -82,13 +82,9 @@ if (existsSync(archive)) {
   console.error(`Version ${version} already has its fixtures, which never change. Raise the version in package.json.`);
   process.exit(2);
 }
-const work = mkdtempSync(join(tmpdir(), "resonance-release-"));
-try {
-  cpSync(join(releases, "scenarios"), work, { recursive: true });
-  for (const fixture of FIXTURES)
-    if (fixture.since.localeCompare(version, "en", { numeric: true }) <= 0) writeFixture(work, fixture);
-  writeFileSync(archive, pack(join(work, "out")));
-  console.log(archive);
-} finally {
-  rmSync(work, { recursive: true });
-}
+using work = mkdtempDisposableSync(join(tmpdir(), "resonance-release-"));
+cpSync(join(releases, "scenarios"), work.path, { recursive: true });
+for (const fixture of FIXTURES)
+  if (fixture.since.localeCompare(version, "en", { numeric: true }) <= 0) writeFixture(work.path, fixture);
+writeFileSync(archive, pack(join(work.path, "out")));
+console.log(archive);

@@ -1,5 +1,5 @@
 /** Output folder and error handling shared by the API functions that store results. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuestionError } from "../../run/input-error.ts";
@@ -26,16 +26,14 @@ export async function withOutputFolder<A>(
   work: (folder: string) => Promise<A>,
 ): Promise<A> {
   signal?.throwIfAborted();
-  const folder = out ?? mkdtempSync(join(tmpdir(), "resonance-"));
+  using temporary = out === undefined ? mkdtempDisposableSync(join(tmpdir(), "resonance-")) : undefined;
   try {
-    return await work(folder);
+    return await work(out ?? temporary!.path);
   } catch (cause) {
     signal?.throwIfAborted(); // An abort can leave partial results that cause other errors.
     const { name, message } = cause as Error;
     if (!Object.hasOwn(PUBLIC_ERRORS, name)) throw cause;
     throw new PUBLIC_ERRORS[name](withOptionNames(message), { cause });
-  } finally {
-    if (out === undefined) rmSync(folder, { recursive: true, force: true });
   }
 }
 

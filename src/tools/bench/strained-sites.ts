@@ -1,5 +1,5 @@
 /** Draws tiny sites that lose messages or only listen, for the benchmark of `run --try`. All ranges are our choice. */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 
 type Pick = <Value>(...values: readonly Value[]) => Value;
 type Sections = { readonly [section: string]: unknown };
@@ -82,7 +82,7 @@ const FAMILIES: { readonly [name: string]: (pick: Pick) => Sections } = {
 export function drawSite(draw: string, index: number): { readonly family: string; readonly scenario: Sections } {
   let picks = 0;
   const pick: Pick = (...values) =>
-    values[createHash("sha256").update(`${draw} ${index} ${picks++}`).digest().readUInt32BE() % values.length];
+    values[hash("sha256", `${draw} ${index} ${picks++}`, "buffer").readUInt32BE() % values.length];
   const [family, sections] = Object.entries(FAMILIES)[index % Object.keys(FAMILIES).length];
   return { family, scenario: { seed: `${draw}-${index}`, battery: "li-ion-18650", ...sections(pick) } };
 }

@@ -7,7 +7,7 @@
  * Prints one line of JSON per site.
  */
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
@@ -164,13 +164,10 @@ async function measureConditions(site: string, folder: string) {
   return { site, without: await measure([]), withUsual: await measure(["verdict.also=usual"]) };
 }
 
-const out = values.out ?? mkdtempSync(join(tmpdir(), "resonance-tuning-"));
-try {
-  mkdirSync(out, { recursive: true });
-  for (const site of sites) {
-    const measure = HELD_OUT.includes(site) ? measureConditions : measureSite;
-    console.log(JSON.stringify(await measure(site, join(out, site))));
-  }
-} finally {
-  if (values.out === undefined) rmSync(out, { recursive: true, force: true });
+using temporary = mkdtempDisposableSync(join(tmpdir(), "resonance-tuning-"));
+const out = values.out ?? temporary.path;
+mkdirSync(out, { recursive: true });
+for (const site of sites) {
+  const measure = HELD_OUT.includes(site) ? measureConditions : measureSite;
+  console.log(JSON.stringify(await measure(site, join(out, site))));
 }

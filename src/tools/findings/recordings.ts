@@ -1,11 +1,11 @@
 /** Public recordings, and the encoders that the studies train. Their licences keep the recordings and their encoders out of the project. */
-import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { type TrainedFile, train } from "../../features/train/index.ts";
 import { replaceFile } from "../../platform/node/fs-helpers.ts";
 import { changesAffecting } from "../../run/result/affected-results.ts";
 import { scopedChangesSince } from "../../run/result/result-changes.ts";
+import { sha256Hex } from "../../run/store/sha256.ts";
 import { hashData } from "../../study/store/canonical-json.ts";
 import { read, root } from "../project.ts";
 import type { Recording, StudyDefinition } from "./definition.ts";
@@ -40,11 +40,7 @@ export async function prepareInputs(
   if (training === undefined) return { set, models: [] };
 
   const { sensor, encoder } = parseContent(read(file));
-  const data =
-    recording &&
-    createHash("sha256")
-      .update(readFileSync(findRecording(recording)!))
-      .digest("hex");
+  const data = recording && sha256Hex(readFileSync(findRecording(recording)!));
   // Training uses no part of the network.
   const changes = changesAffecting(scopedChangesSince("0"), new Set(["windows"]));
   const key = hashData([data ?? null, sensor, encoder, changes]);

@@ -1,6 +1,6 @@
 /** Reads compressed or archived files synchronously. A worker thread, which alone loads the libraries, unpacks while this thread blocks. */
 
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import { sumBy } from "../../../../models/base/sums.ts";
 import { baseName } from "../../../../models/data/table/name-text.ts";
@@ -89,5 +89,5 @@ function bytesAt(pieces: readonly Buffer[], from: number, to: number): Buffer {
 /** Results are cached by content hash, so tables of one file need distinct hashes. */
 function hashContent({ path, part }: PackedPath): string {
   const sha256 = hashFile(path);
-  return part === undefined ? sha256 : createHash("sha256").update(`${sha256}#${part}`).digest("hex");
+  return part === undefined ? sha256 : hash("sha256", `${sha256}#${part}`);
 }

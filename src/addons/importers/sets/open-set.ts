@@ -1,5 +1,5 @@
 /** Recognises, hashes and reads the sets of recordings that scenarios name. */
-import { createHash } from "node:crypto";
+import { createHash, hash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
@@ -78,11 +78,11 @@ function holdsSet(archive: string): boolean {
 
 /** Names count, since they give states and groups. The place of the set does not. */
 function hashFiles(files: readonly SetFile[]): string {
-  const stamp = createHash("sha256").update(JSON.stringify(files)).digest("hex");
+  const stamp = hash("sha256", JSON.stringify(files));
   return hashes.get(stamp, () => {
-    const hash = createHash("sha256");
-    for (const { name, size, read } of files) hash.update(`${name.normalize()}\0${size}\0`).update(read());
-    return hash.digest("hex");
+    const content = createHash("sha256");
+    for (const { name, size, read } of files) content.update(`${name.normalize()}\0${size}\0`).update(read());
+    return content.digest("hex");
   });
 }
 

@@ -1,6 +1,6 @@
 /** Formats V-Frames as JSON, as text, or as an annotated hex dump. */
 
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { type Answer, createAnswer, listing } from "../../../../reports/answer/answer.ts";
 import { decodeFrame } from "../../../../sim/protocol/resonance/v-frames/decode.ts";
 import type { Opener } from "../../../../sim/protocol/resonance/v-frames/encryption.ts";
@@ -62,7 +62,7 @@ function sliceDocument({ dtype, shape, payload }: Slice, withData: boolean) {
     dtypeName: DTYPE_NAMES[dtype],
     shape,
     bytes: payload.length,
-    sha256: createHash("sha256").update(payload).digest("hex"),
+    sha256: hash("sha256", payload),
     ...(withData && { base64: Buffer.from(payload).toString("base64") }),
   };
 }

@@ -3,7 +3,7 @@
  * Each encoder has a folder, named by the hash of everything its vectors depend on. Texts are sharded into files by hash prefix. Files are
  * written atomically and may be deleted at any time; a corrupt file counts as absent.
  */
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { mkdir, rm, stat, utimes, writeFile } from "node:fs/promises";
 import { hostname } from "node:os";
@@ -54,7 +54,7 @@ export class VectorCache {
         const records = new Map(this.#read(name));
         for (const { text, hash } of shard) records.set(hash, this.#encodeRecord(hash, encoded.get(text)!));
         const body = Buffer.concat([...records.values()]);
-        replaceFile(join(this.#folder, name), Buffer.concat([createHash("sha256").update(body).digest(), body]));
+        replaceFile(join(this.#folder, name), Buffer.concat([hash("sha256", body, "buffer"), body]));
       }
       return undefined;
     } catch (error) {
@@ -69,7 +69,7 @@ export class VectorCache {
     const bytes = tryRead(() => readFileSync(join(this.#folder, name)));
     if (bytes === undefined) return records;
     const body = bytes.subarray(HASH_BYTES);
-    if (!createHash("sha256").update(body).digest().equals(bytes.subarray(0, HASH_BYTES))) return records;
+    if (!hash("sha256", body, "buffer").equals(bytes.subarray(0, HASH_BYTES))) return records;
     const size = HEADER_BYTES + 4 * body.readDoubleLE(HASH_BYTES + 16);
     for (let at = 0; at + size <= body.length; at += size)
       records.set(body.toString("hex", at, at + HASH_BYTES), body.subarray(at, at + size));
@@ -94,8 +94,8 @@ export class VectorCache {
 
 /** Groups texts and their hashes by shard file; typically a few hundred texts per file at most. */
 function groupByFile(texts: readonly string[]): Map<string, { readonly text: string; readonly hash: string }[]> {
-  const hashed = texts.map((text) => ({ text, hash: createHash("sha256").update(text, "utf8").digest("hex") }));
-  return Map.groupBy(hashed, ({ hash }) => `${hash.slice(0, 2)}.bin`);
+  const hashed = texts.map((text) => ({ text, hash: hash("sha256", text) }));
+  return Map.groupBy(hashed, (entry) => `${entry.hash.slice(0, 2)}.bin`);
 }
 
 const LOCK_POLL_MS = 50;

@@ -1,12 +1,12 @@
 /** Reads a guest's code as the text of an input file: a program in its stored form, firmware with one character per byte. */
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
 import { readFileSync, realpathSync } from "node:fs";
 import { extname, join } from "node:path";
 import { BoundedCache } from "../../../../models/base/bounded-cache.ts";
 import type { GuestKind } from "../../../../models/base/parameters.ts";
 import { isModulePath } from "../../../../sim/protocol/custom/custom-kind.ts";
 import type { ReadFailure } from "../../../loader/input-files.ts";
+import { sha256Hex } from "../../../run/store/sha256.ts";
 import { systemReason } from "../system-reason.ts";
 import { stampFiles } from "../user-modules/load-module.ts";
 import type { BundlerReply } from "./bundler.ts";
@@ -49,8 +49,8 @@ export function readGuest(absolute: string, kind: GuestKind): GuestCode | ReadFa
     const bytes = readFileSync(path);
     const read = (kind === "program" ? readProgram : readFirmware)(path, bytes);
     if ("reason" in read) return read;
-    const hash = createHash("sha256").update(kind === "program" ? read.text : bytes);
-    const code = { ...read, sha256: hash.digest("hex"), states: stampFiles(read.files) };
+    const sha256 = sha256Hex(kind === "program" ? read.text : bytes);
+    const code = { ...read, sha256, states: stampFiles(read.files) };
     codes.set(`${kind} ${path}`, code);
     return code;
   } catch (error) {

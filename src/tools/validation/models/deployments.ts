@@ -1,5 +1,5 @@
 /** Channels calibrated on one half of a real deployment and simulated for the other. The data is not part of the project. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { meanOf } from "../../../../models/base/sums.ts";
@@ -23,13 +23,10 @@ type Points = readonly { readonly measured: number; readonly after: number }[];
 
 /** Reads converted measurements as a user's file. */
 function readText(text: string, placesFile?: string): Measurements {
-  const folder = mkdtempSync(join(tmpdir(), "deployment-"));
-  try {
-    writeFileSync(join(folder, "measured.csv"), text);
-    return readMeasurements(join(folder, "measured.csv"), placesFile);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), "deployment-"));
+  const file = join(folder.path, "measured.csv");
+  writeFileSync(file, text);
+  return readMeasurements(file, placesFile);
 }
 
 /** The AT86RF231 of IoT-LAB's M3 nodes, as set in the experiments. */

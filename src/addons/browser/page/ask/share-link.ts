@@ -7,6 +7,7 @@ import type { AdjustableSettings, RunSpec } from "../messages.ts";
 
 const HASH_PREFIX = "#ask=";
 const COMPRESSION = "deflate-raw";
+const ALPHABET = "base64url";
 /** Our choice: far more than any real scenario needs. */
 const MAX_LINK_CHARS = 32_768;
 const MAX_TEXT_BYTES = 262_144;
@@ -38,8 +39,7 @@ export async function encodeShareLink(spec: RunSpec, read: ReadPageFile): Promis
   if (text.length > MAX_TEXT_BYTES || (await listForeignFiles(spec, read)).length > 0) return undefined;
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(COMPRESSION));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
-  const encoded = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-  const link = HASH_PREFIX + encoded.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
+  const link = HASH_PREFIX + bytes.toBase64({ alphabet: ALPHABET, omitPadding: true });
   return link.length > MAX_LINK_CHARS ? undefined : link;
 }
 
@@ -47,8 +47,7 @@ export async function encodeShareLink(spec: RunSpec, read: ReadPageFile): Promis
 export async function decodeShareLink(hash: string, read: ReadPageFile): Promise<RunSpec | undefined> {
   if (!isShareLink(hash) || hash.length > MAX_LINK_CHARS) return undefined;
   try {
-    const encoded = atob(hash.slice(HASH_PREFIX.length).replaceAll("-", "+").replaceAll("_", "/"));
-    const bytes = Uint8Array.from(encoded, (letter) => letter.charCodeAt(0));
+    const bytes = Uint8Array.fromBase64(hash.slice(HASH_PREFIX.length), { alphabet: ALPHABET });
     const text = await readLimited(new Blob([bytes]).stream().pipeThrough(new DecompressionStream(COMPRESSION)));
     if (text === undefined) return undefined;
     const data = JSON.parse(text);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { resolveMetric } from "../../../src/features/plot/layout.ts";
 import { describeMetric, findMetric, METRIC_ENTRIES } from "../../../src/run/metrics/registry.ts";
+import { renamedSettings } from "../../../src/run/store/renamed-metrics.ts";
 import released from "./released-names.json" with { type: "json" };
 
 describe("the registry of metrics", () => {
@@ -9,10 +10,12 @@ describe("the registry of metrics", () => {
       for (const name of [path, label, ...aliases]) expect([name, findMetric(name)?.path]).toEqual([name, path]);
   });
 
-  it("keeps the meaning of every name that a release accepted in expect or --metric", () => {
+  it("keeps the meaning of every name that a release accepted, once a stored scenario is upgraded", () => {
     expect(Object.keys(released).length).toBeGreaterThan(200);
-    for (const [path, names] of Object.entries(released))
-      for (const name of [path, ...names]) expect([name, resolveMetric(name)]).toEqual([name, path]);
+    for (const [path, names] of Object.entries(released)) {
+      const { show } = renamedSettings({ show: [path, ...names] });
+      for (const name of show) expect([name, resolveMetric(name)]).toEqual([name, path]);
+    }
   });
 
   it.each([

@@ -33,7 +33,7 @@ it("defines each code once", () => {
 
 it("shows a note as a warning only in an old result, which has only texts", () => {
   const result = runText(SCENARIO, ["faults=[{ who: node-1, at: 5 min, for: 1 s }]"]);
-  const { text, level } = result.diagnostics.find(({ code }) => code === "faults-recur");
+  const { text, level } = result.diagnostics.find(({ code }) => code === "faults-counted-once");
   expect(level).toBe("note");
   const warnings = textsOf(result);
   expect(runAnswer(result).sections.find(({ id }) => id === "notes")!.lines).toContain(text);

@@ -137,7 +137,7 @@ it("finds the seed that loses the largest share, and the cost of one outage in i
   });
   const [faulted, undisturbed] = [runsOf(90, 500), runsOf(100, 1000)];
   const timing = { strikes: 2, durationS: 7200 };
-  expect(measureFaultImpact(faulted, undisturbed, timing)!.worstLifetimeLostS).toBe(3600);
+  expect(measureFaultImpact(faulted, undisturbed, timing)!.worstLifetimeLostS).toBe(250 * 86_400);
   expect(measureFaultImpact(faulted, undisturbed, { ...timing, isPermanent: true })!.worstLifetimeDays).toEqual({
     faulted: 500,
     undisturbed: 1000,

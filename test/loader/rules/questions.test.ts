@@ -4,7 +4,6 @@ import { parse, stringify } from "yaml";
 import { parseScenario } from "../../../src/loader/load.ts";
 import { loadSweep } from "../../../src/loader/sweep/load-sweep.ts";
 import { protocolSettings } from "../../../src/loader/tune/protocol-settings.ts";
-import { rplSetting } from "../../../src/scenario/describe-rpl.ts";
 import { overridesWithoutTuning } from "../../../src/scenario/tune/tune-defaults.ts";
 import { computeCacheKeys } from "../../../src/study/store/cache-keys.ts";
 import { answersIn, problemsIn, withAnswers } from "../../scenario/support.ts";
@@ -82,14 +81,6 @@ const CASES: readonly (readonly [path: string, lines: readonly string[], isSearc
     ["sensor: vibration", "protocols: { own: { kind: resonance, encoder: level-hdc } }"],
     true,
   ],
-  ["routing", ["faults: [{ who: node-2, at: 1 h }]"], true],
-  ["routing", [TWO_GATEWAYS, "faults: [{ who: gateways, pick: 1, at: 1 h }]"], true],
-  ["routing", ["faults: [{ who: node-2, at: 1 h }]", "rpl: { objective: of0 }"], true],
-  ["routing", [MOVING], true],
-  ["routing", [also("usual")], true],
-  ["routing", [TWO_GATEWAYS, "radio: { listening: sleepy-leaf }", also("usual", "alarm delay <= 1 min")], true],
-  ["routing", [also("{ cut: { faults: [{ who: node-2, at: 1 h }] } }")], true],
-  ["routing", [also("{ blackout: { faults: [{ at: 1 h }] } }")], true],
   ["protocols.send-all.ttl", [MOVING, "protocols: { send-all: { route: flood } }"], true],
   ...[
     [ALARM, CREEPING, DEADBAND],
@@ -161,9 +152,8 @@ describe("no question", () => {
       "filters that each state their crossings",
       [ALARM, CREEPING, "protocols: { mqtt-sn: { delta: 1, filter: { crossings: sent } } }"],
     ],
-    ["the usual conditions where no node relays", ["radio: { listening: sleepy-leaf }", also("usual")]],
-    ["the usual conditions under a flood", [also("usual"), "protocols: { send-all: { route: flood } }"]],
-    ["a condition that stops nobody", [also("{ wet: { channel.loss: 5 %, faults: [{ kind: jammed, at: 1 h }] } }")]],
+    ["the usual conditions", [also("usual")]],
+    ["moving relays", [MOVING]],
     ["relays on mains power", ["radio:", "nodes: { count: 4, mains: relays, placement: line }"]],
     ["protocols that each have their own mode", ["radio:", "protocols: { mqtt: { radio: { listening: tsch } } }"]],
     ["leaves that only send", ["radio: { listening: sleepy-leaf }"]],
@@ -173,17 +163,8 @@ describe("no question", () => {
       ["encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }", "protocols: { resonance: { threshold: 0.1 } }"],
     ],
     ["the threshold of texts", [TEXTS, "encoder: letter-grams", "protocols: [resonance]"]],
-    ["the loss of the only gateway", ["faults: [{ who: gateways, at: 1 h }]"]],
-    ["the loss of a leaf", ["faults: [{ who: leaves, at: 1 h }]"]],
-    [
-      "the loss of one of LoRaWAN's gateways",
-      [TWO_GATEWAYS, "radio: lora", "faults: [{ who: gateways, pick: 1, at: 1 h }]", "protocols: [lorawan, mqtt-sn]"],
-    ],
-    ["a fault that stops nobody", ["faults: [{ kind: jammed, at: 1 h, for: 1 min }]"]],
-    [
-      "the loss of a relay under a flood",
-      ["faults: [{ who: node-2, at: 1 h }]", "protocols: { send-all: { route: flood } }"],
-    ],
+    ["the loss of a relay", ["faults: [{ who: node-2, at: 1 h }]"]],
+    ["the loss of a spare gateway", [TWO_GATEWAYS, "faults: [{ who: gateways, pick: 1, at: 1 h }]"]],
     ["a recording without a duration", ["duration:", "sensor: published-vibration"]],
   ])("concerns %s", (_, lines) => {
     expect(askedOf(siteWith(...lines))).toEqual([]);
@@ -231,29 +212,6 @@ describe("a condition's mapping", () => {
   });
 });
 
-describe("the answers for routing", () => {
-  const timersOf = (...lines: readonly string[]) =>
-    answersIn(load(siteWith(...lines)).problems[0]).map(({ routing, rpl }) => [routing, rpl]);
-  const { presets } = rplSetting.tuning;
-
-  it("begin with the second step of RPL's ladder, and then Contiki-NG's timers", () => {
-    expect(timersOf("faults: [{ who: node-2, at: 1 h }]")).toEqual([
-      ["rpl", presets[1]],
-      ["rpl", undefined],
-      ["known", undefined],
-    ]);
-  });
-
-  it("keep the written timers", () => {
-    const [[, timers]] = timersOf("faults: [{ who: node-2, at: 1 h }]", "rpl: { doublings: 3 }");
-    expect(timers).toEqual({ ...presets[1], doublings: 3 });
-  });
-
-  it("have only Contiki-NG's timers for moving relays", () => {
-    expect(timersOf(MOVING)).toEqual([["rpl", undefined]]);
-  });
-});
-
 describe("several questions", () => {
   const OPEN = siteWith(
     "duration:",
@@ -275,7 +233,6 @@ describe("several questions", () => {
       "protocols.resonance.ttl",
       "radio.leaves.pollInterval",
       "radio.listening",
-      "routing",
       "sensor.noise",
     ]);
     expect(askedOf(withAnswers(OPEN))).toEqual([]);

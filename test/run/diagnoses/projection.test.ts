@@ -181,8 +181,8 @@ describe.each(["service lifetime", "lifeDays.lastDead"])("asking for the %s", (m
 });
 
 it.each([
-  ["faults-recur", "faults=[{ who: node-5, at: 5 min, for: 1 s }]"],
-  ["brief-uptime", "faults=[{ who: all, at: 2 min, for: 4 min }]"],
+  ["faults-recur", "faults=[{ who: node-5, every: 10 min, for: 1 s }]"],
+  ["brief-uptime", "faults=[{ who: all, every: 3 min, for: 2 min }]"],
   ["lifetime-not-known", "faults=[{ who: node-5, at: 70 s }]"],
 ])("a followed life has no %s", (code, set) => {
   expect(codesOf(diagnosticsOf(LINE, set))).toContain(code);

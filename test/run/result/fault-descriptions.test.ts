@@ -2,7 +2,6 @@ import { expect, it } from "vitest";
 import { resultText } from "../../../src/features/answer/index.ts";
 import { describeFaults } from "../../../src/run/result/fault-descriptions.ts";
 import { hasFaultEvents } from "../../../src/run/site/drawn-fault.ts";
-import { valuesOf } from "../../support/diagnostics.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const DAY_S = 86_400;
@@ -30,14 +29,9 @@ protocols: { mqtt: }
 ${radio}
 faults: [${fault}]`);
 
-it("states the fault recurrence that projected lifetimes assume", () => {
-  const result = ranWith("{ who: gateways, at: 1 h, for: 10 min }");
-  const text = resultText(result, {}).replace(/\s+/g, " ");
+it("states when a fault struck", () => {
+  const text = resultText(ranWith("{ who: gateways, at: 1 h, for: 10 min }"), {}).replace(/\s+/g, " ");
   expect(text).toMatch(/gateway \w+ down \w+ 1:00:00 \w+ 1:10:00/);
-  expect(valuesOf(result.diagnostics, "faults-recur")).toMatchObject({ periodUs: 3 * 3600e6 });
-  // Random faults already recur at their configured rate, and a permanent fault does not recur.
-  for (const other of ["{ who: gateways, every: 1 h, for: 1 min }", "{ who: [node-1], at: 1 h }"])
-    expect(valuesOf(ranWith(other).diagnostics, "faults-recur")).toBeUndefined();
 });
 
 it("keeps the clocks' wander out of the list of faults, but not a jump or a drift whose recovery is measured", () => {

@@ -3,8 +3,8 @@ import * as fc from "fast-check";
 
 const grid = (count, spacingM, more = "") =>
   `nodes: { count: ${count}, placement: { kind: grid, spacing: ${spacingM} m }${more} }`;
-const mesh = (listening, count, more = "") =>
-  `${grid(count, 60, more)}\nchannel: { environment: ideal }\nradio: { kind: ieee802154, ${listening} }\nbattery: cr2032`;
+const mesh = (listening, count, more, spacingM = 60) =>
+  `${grid(count, spacingM, more)}\nchannel: { environment: ideal }\nradio: { kind: ieee802154, ${listening} }\nbattery: cr2032`;
 /** Every fourth node is a leaf on a battery, and the others relay on mains power. */
 const withLeaves = (count) =>
   `, mains: [${Array.from({ length: count }, (_, i) => `node-${i + 1}`).filter((_, i) => i % 4 > 0)}]`;
@@ -13,7 +13,7 @@ const MQTT_SN = "mqtt-sn: { delta: 1 °C }";
 /** By radio: a site for a number of nodes and gateways, and the protocols that can run there. */
 export const SITES = {
   lpl: (count, more) => ({
-    site: mesh("listening: { kind: lpl, interval: 1 s }", count, more),
+    site: mesh("listening: { kind: lpl, interval: 1 s }", count, more, 40),
     protocols: [MQTT_SN, "mqtt-deadband: { delta: 1 °C }", "coap: { delta: 1 °C }"],
   }),
   tsch: (count, more) => ({ site: mesh("listening: tsch", count, more), protocols: [MQTT_SN, "send-all: {}"] }),

@@ -107,7 +107,7 @@ export const STUDY_CODES = {
     cause:
       "Without its busiest relay, a leading protocol's worst seed keeps under a third of its lifetime, or under half of its PDR.",
     remedy:
-      "Add relays, set `routing: rpl`, or let the leaves listen. With `verdict.also: usual`, `tune` takes the failure into account.",
+      "Add relays, remove `routing: known`, or let the leaves listen. With `verdict.also: usual`, `tune` takes the failure into account.",
   },
   "condition-not-applied": {
     level: "warning",

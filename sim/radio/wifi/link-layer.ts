@@ -123,9 +123,9 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     this.beaconKind = kernel.register("beacon", (device) => this.onBeacon(device));
   }
 
-  /** Whether ESP-NOW senders scan: there is another gateway to find, and no routing protocol to find it. */
-  private get roamsWithoutIp(): boolean {
-    return this.hasSeveralGateways && this.routing === undefined;
+  /** Whether an ESP-NOW sender scans: there is another gateway to find, and RPL, whose DIOs a sleeping node misses, does not find it. */
+  private roamsWithoutIp(node: number): boolean {
+    return this.hasSeveralGateways && (this.routing === undefined || !this.spec.isAlwaysOn[node]);
   }
 
   buffer(bytes: number): Uint8Array {
@@ -226,7 +226,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
   private checkAssociation(node: number): void {
     const accessPoint = this.accessPoint[node];
     if (accessPoint === NO_ACCESS_POINT) {
-      if (this.roamsWithoutIp) this.checkGateway(node);
+      if (this.roamsWithoutIp(node)) this.checkGateway(node);
       return;
     }
     if (!this.survey.hasLink(node, accessPoint, "good")) this.roaming.add(node);
@@ -282,7 +282,7 @@ export class WifiLinkLayer extends BaseRadioLinkLayer<WifiSpec> implements Stoch
     else if (spec.isAccessPoint[node] || this.accessPoint[node] === first.to) this.proceed(node);
     else if (!this.isIpPacket(node, first.to, first.frame)) {
       const mustScan =
-        this.roamsWithoutIp && first.to === parts.routes.nextHopToGateway(node) && this.roaming.delete(node);
+        this.roamsWithoutIp(node) && first.to === parts.routes.nextHopToGateway(node) && this.roaming.delete(node);
       if (mustScan) this.scheduleStage(node, STAGE.joining, this.scannedKind, SCAN_US);
       else this.proceed(node);
     } else {

@@ -102,7 +102,8 @@ function findDisconnections(world: World, { publishedUs, deliveredUs, destinatio
         if (deliveredUs[node] > fromUs + IN_FLIGHT_US) return [];
         // A node that has not sent since may still be connected, if it has an alternative route.
         const hasSent = publishedUs[node] > fromUs;
-        const hasSingleRoute = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
+        const hasSingleRoute =
+          others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl" && spec.routing !== "repaired");
         return hasSent || hasSingleRoute ? [node] : [];
       });
       for (const node of nodes) reported.add(node);

@@ -238,9 +238,11 @@ function applyFork(built: BuiltScenario, before: Scenario, fork: Fork, text: Fil
   const nodes = rebuilt ? spliceSensors(world.nodes, atUs, rebuilt.world.nodes) : world.nodes;
   const steady = built.steady?.map((stage, index) => ({
     ...stage,
-    world: (): WorldSpec => {
-      const spec = stage.world();
-      return rebuilt ? { ...spec, nodes: spliceSensors(spec.nodes, atUs, rebuilt.steady![index].world().nodes) } : spec;
+    world: (waitUs: number): WorldSpec => {
+      const spec = stage.world(waitUs);
+      return rebuilt
+        ? { ...spec, nodes: spliceSensors(spec.nodes, atUs, rebuilt.steady![index].world(waitUs).nodes) }
+        : spec;
     },
   }));
   // The encoder, and the seed that selects the evaluated subscribers, do not change.

@@ -224,7 +224,7 @@ export function logEndWarnings(
 export function checkAddressCount(nodes: number, gateways: number, routing: Settings["routing"]): void {
   if (gateways > 0 && routing === "rpl" && nodes + gateways > ADDRESS_MAX) {
     const found = `rpl for ${nodes + gateways} nodes, which share ${ADDRESS_MAX} short addresses`;
-    throw new SetupError(["routing"], found, "fewer nodes, or routing: known");
+    throw new SetupError(["routing"], found, "fewer nodes, or routing: repaired");
   }
   if (gateways === 0 || nodes + gateways <= gateways * ADDRESS_MAX) return;
   throw addressShortageError(

@@ -96,7 +96,7 @@ export function checkMessagesFit(
   // Both need IP packets or longer frames.
   const reason = "an advertisement on this radio only has room for the message";
   if (security !== "none") throw new SetupError(["security"], security, "none", reason);
-  if (routing === "rpl") throw new SetupError(["routing"], routing, "known", reason);
+  if (routing === "rpl") throw new SetupError(["routing"], routing, "repaired or known", reason);
   const longest = world.nodes.reduce((max, node) => Math.max(max, messageBytesOf?.(node.name) ?? 0), messageBytes ?? 0);
   if (longest <= payloadBytes || allowsOversized) return;
   const trafficBytes = world.nodes.reduce((max, { sensor }) => Math.max(max, sensor?.traffic?.sizeBytes ?? 0), 0);

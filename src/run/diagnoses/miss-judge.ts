@@ -272,7 +272,7 @@ export class MissJudge {
   #findRoute(node: number, atUs: number): Path | undefined {
     const { spec, medium, network } = this.#run.world;
     // RPL's routes change, and in a star any gateway may receive.
-    if (spec.routing === "rpl" || medium.isStar) return this.#findBestPath(node, this.#gateways, atUs);
+    if (this.#run.world.hasChangingRoutes || medium.isStar) return this.#findBestPath(node, this.#gateways, atUs);
     const route: [number, number][] = [];
     for (let from = node; !spec.nodes[from].isGateway;) {
       const to = network.nextHopToGateway(from);

@@ -27,13 +27,14 @@ export function* findSteadyRun(
 ): Generator<number, SteadyRun> {
   const { steady: stages, world: spec } = ordinary.builtWorld;
   if (stages === undefined) return { run: ordinary, diagnostics: [] };
+  const { longestWaitUs = 0 } = ordinary.builtProtocol.protocol;
   let run = ordinary;
   let earlier = describeEarlierLives(ordinary.world, ordinary.recorders.record);
   let fromUs = spec.durationUs;
   const diagnostics: Diagnostic[] = [];
   for (const [index, { untilUs, world }] of stages.entries()) {
     run = yield* mapYields(
-      recordFurtherRun(ordinary, world(), { onSearchFigures }),
+      recordFurtherRun(ordinary, world(longestWaitUs), { onSearchFigures }),
       (done) => (index + done) / stages.length,
     );
     const { record } = run.recorders;

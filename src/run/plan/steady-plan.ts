@@ -15,8 +15,11 @@ const SETTLING_RUNS_MAX = 8;
 export interface LifeStage {
   /** The end of a fault that outlasts the run, or `Infinity` for the last stage. */
   readonly untilUs: number;
-  /** A world in which the faults of this stage hold from the warm-up on. */
-  world(): WorldSpec;
+  /**
+   * Builds a world in which the faults of this stage hold from the warm-up on.
+   * @param waitUs the longest time for which the protocol waits before it acts, and so may leave a loss unnoticed
+   */
+  world(waitUs: number): WorldSpec;
 }
 
 interface SteadySite {
@@ -37,38 +40,26 @@ export function planSteadyRuns(settings: Settings, site: SteadySite): readonly L
   const isAdaptive = "adaptive" in settings.radio && Boolean(settings.radio.adaptive);
   const { startUpUs, halfUs } = findWarmupBounds(settings.nodes, durationUs, isAdaptive);
   const usualUs = Math.max(ownWarmupUs, isCut ? Math.min(startUpUs, halfUs) : 0);
-  const lossUs = Math.min(LOSS_SETTLING_US, SETTLING_RUNS_MAX * durationUs);
   const startedByUs = Math.floor(usualUs / 2);
-  const settlingUsOf = (faults: readonly SingleFault[]): number =>
-    faults.reduce(
-      (us, { atUs, isLoss }) => (isLoss ? Math.max(us, Math.min(atUs, startedByUs) + lossUs - usualUs) : us),
-      0,
-    );
+  const settlingUsOf = (faults: readonly SingleFault[], waitUs: number): number => {
+    const lossUs = Math.min(LOSS_SETTLING_US + waitUs, SETTLING_RUNS_MAX * durationUs);
+    const losses = faults.filter(({ isLoss }) => isLoss);
+    return losses.reduce((us, { atUs }) => Math.max(us, Math.min(atUs, startedByUs) + lossUs - usualUs), 0);
+  };
   const isSettled = ({ atUs, untilUs }: SingleFault): boolean => untilUs === Infinity && atUs <= startedByUs;
-  if (singleFaults.every(isSettled) && settlingUsOf(singleFaults) === 0) return undefined;
+  if (singleFaults.every(isSettled) && settlingUsOf(singleFaults, 0) === 0) return undefined;
 
+  const buildStage = (untilUs: number, waitUs: number): WorldSpec => {
+    const holding = singleFaults.filter((fault) => fault.untilUs >= untilUs);
+    const settlingUs = settlingUsOf(holding, waitUs);
+    // A recording gives up to half of its measured time instead.
+    const warmupUs = usualUs + Math.min(settlingUs, isRecorded ? Math.floor((durationUs - usualUs) / 2) : Infinity);
+    const runUs = durationUs + (isRecorded ? 0 : settlingUs);
+    const { nodes, faults } = populate(runUs, runUs, { ordinaryUs: durationUs, startedByUs, untilUs });
+    return { ...world, nodes, faults, ...(warmupUs > 0 && { warmupUs }), durationUs: runUs, digestWindowUs: runUs };
+  };
   const endsUs = new Set([...singleFaults.map(({ untilUs }) => untilUs).filter((us) => us > durationUs), Infinity]);
   return [...endsUs]
     .sort((a, b) => a - b)
-    .map((untilUs) => {
-      const settlingUs = settlingUsOf(singleFaults.filter((fault) => fault.untilUs >= untilUs));
-      // A recording gives up to half of its measured time instead.
-      const warmupUs = usualUs + Math.min(settlingUs, isRecorded ? Math.floor((durationUs - usualUs) / 2) : Infinity);
-      const runUs = durationUs + (isRecorded ? 0 : settlingUs);
-      const stage = { ordinaryUs: durationUs, startedByUs, untilUs };
-      return {
-        untilUs,
-        world: () => {
-          const { nodes, faults } = populate(runUs, runUs, stage);
-          return {
-            ...world,
-            nodes,
-            faults,
-            ...(warmupUs > 0 && { warmupUs }),
-            durationUs: runUs,
-            digestWindowUs: runUs,
-          };
-        },
-      };
-    });
+    .map((untilUs) => ({ untilUs, world: (waitUs) => buildStage(untilUs, waitUs) }));
 }

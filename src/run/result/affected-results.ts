@@ -17,7 +17,8 @@ const USES: { readonly [part in Exclude<ModelPart, KindPart>]: (settings: Settin
   radio: ({ radio }) => radio.kind !== "link",
   tsch: ({ radio }) => hasSetting(radio, "listening", ({ kind }) => kind === "tsch"),
   // Moving leaves use RPL's messages even with precomputed routes.
-  rpl: (settings) => settings.routing === "rpl" || USES.mobility(settings),
+  rpl: (settings) =>
+    settings.routing === "rpl" || USES.mobility(settings) || (settings.routing === "repaired" && USES.faults(settings)),
   leaves: ({ radio }) => hasSetting(radio, "listening", ({ kind }) => kind === "lpl") && hasSetting(radio, "leaves"),
   // Where nodes cannot run TCP, MQTT starts behind the gateways.
   tcp: (settings) => findRadio(settings.radio.kind)?.carriesStreams !== false && hasProtocol(settings, usesTcp),

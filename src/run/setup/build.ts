@@ -234,11 +234,9 @@ function routingLoadWarnings(
     return written.routing === undefined || (movement === undefined && protocols.some(losesRoutesToAnchors))
       ? []
       : [
-          diagnose(
-            "rpl-unused",
-            "routing: rpl has no effect: no protocol needs multi-hop routes here. Set routing: known.",
-            { path: "routing" },
-          ),
+          diagnose("rpl-unused", "routing: rpl has no effect: no protocol needs multi-hop routes here. Remove it.", {
+            path: "routing",
+          }),
         ];
   if (medium.slow === undefined) return [];
   const probes = (node: number) => !nodes[node].isGateway && medium.hearsBroadcasts?.(node) !== false;

@@ -15,7 +15,7 @@ export interface RelayLoss {
   readonly behind: number;
   /** Of these, the nodes with no alternative path. */
   readonly stranded: number;
-  /** Whether the simulation repairs routes (`routing: rpl`). */
+  /** Whether the simulation repairs routes. */
   readonly isRepaired: boolean;
 }
 

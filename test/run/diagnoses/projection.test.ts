@@ -181,10 +181,10 @@ describe.each(["service lifetime", "lifeDays.lastDead"])("asking for the %s", (m
 });
 
 it.each([
-  ["faults-recur", "faults=[{ who: node-5, every: 10 min, for: 1 s }]"],
+  ["faults-recur", "faults=[{ who: node-5, every: 9.5 min, for: 1 s }, { who: node-4, every: 9.5 min, for: 1 s }]"],
   ["brief-uptime", "faults=[{ who: all, every: 3 min, for: 2 min }]"],
   ["lifetime-not-known", "faults=[{ who: node-5, at: 70 s }]"],
 ])("a followed life has no %s", (code, set) => {
   expect(codesOf(diagnosticsOf(LINE, set))).toContain(code);
-  expect(codesOf(diagnosticsOf(LINE, set, FOLLOWED))).not.toContain(code);
+  expect(codesOf(diagnosticsOf(LINE, set, "lifetime={ kind: followed, horizon: 1 d }"))).not.toContain(code);
 });

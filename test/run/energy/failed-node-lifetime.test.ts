@@ -51,13 +51,9 @@ describe("the lifetimes", () => {
   });
 
   it.each(["[{ who: node-9, at: 2 min, for: 270 min }]", "[{ kind: added, who: node-9, at: 270 min }]"])(
-    "get a warning if a late start-up sets them: %s",
+    "count a late start-up once: %s",
     (faults) => {
-      const warned = ({ result }) =>
-        result.diagnostics.flatMap(({ code, values }) => (code === "brief-uptime" ? values.node : []));
-      const late = simulate(`faults=${faults}`);
-      expect(late.lifeDays.firstDead).toBeLessThan(0.8 * sound.lifeDays.firstDead);
-      expect([warned(late), warned(sound)]).toEqual([["node-9"], []]);
+      expect(simulate(`faults=${faults}`).lifeDays.firstDead / sound.lifeDays.firstDead).toBeCloseTo(1, 1);
     },
   );
 

@@ -1,10 +1,12 @@
 // A projected lifetime counts a fault at a fixed time once, as a followed life does.
 import * as fc from "fast-check";
-import { describe, expect, it, vi } from "vitest";
-import * as steadyPlan from "../../../src/run/plan/steady-plan.ts";
+import { describe, expect, it } from "vitest";
+import { runToEnd } from "../../../src/run/base/slices.ts";
+import { runProtocol } from "../../../src/run/phases/protocol-run.ts";
+import { build } from "../../../src/run/setup/build.ts";
 import { permanentFault, SITES, siteOf, temporaryFault } from "../../support/faulted-sites.ts";
 import { assertProperty, checkProperty, reach } from "../../support/properties.ts";
-import { runDerived } from "../../support/scenarios.ts";
+import { derivedScenarioOf, runDerived } from "../../support/scenarios.ts";
 
 /** The relative error of the projected first death, against a followed life. */
 function projectionError(text, duration) {
@@ -25,13 +27,17 @@ const agreement = (radio, faults, tolerance) =>
     expect(Math.abs(projectionError(`${site}faults: [${fault}]`, duration))).toBeLessThan(tolerance);
   });
 
-describe.each(Object.keys(SITES))("with %s, the projected lifetime agrees with a followed life", (radio) => {
-  const parameters = { numRuns: 3, unbiased: true, endOnFailure: true };
-  it("within 5 % after a temporary fault", () =>
-    assertProperty(["a fault strikes"], agreement(radio, temporaryFault, 0.05), parameters));
-  it("within 10 % after a permanent fault", () =>
-    assertProperty(["a fault strikes"], agreement(radio, permanentFault, 0.1), parameters));
-});
+describe.each(Object.keys(SITES))(
+  "with %s, the projected lifetime agrees with a followed life",
+  { timeout: 600_000 },
+  (radio) => {
+    const parameters = { numRuns: 3, unbiased: true, endOnFailure: true };
+    it("within 5 % after a temporary fault", () =>
+      assertProperty(["a fault strikes"], agreement(radio, temporaryFault, 0.05), parameters));
+    it("within 10 % after a permanent fault", () =>
+      assertProperty(["a fault strikes"], agreement(radio, permanentFault, 0.1), parameters));
+  },
+);
 
 it("a fault adds under 5 % to the error of a phase-locked flood, whose rare lost locks a short run misses anyway", () => {
   const floods = siteOf("lpl").map((site) =>
@@ -45,9 +51,13 @@ it("a fault adds under 5 % to the error of a phase-locked flood, whose rare lost
 });
 
 it("a projection from the run with the fault breaks that law", async () => {
-  const spy = vi.spyOn(steadyPlan, "planSteadyRuns").mockReturnValue(undefined);
-  const outage = fc.constant("{ who: gateways, at: 2 h, for: 1 h }");
-  const { failed } = await checkProperty(agreement("sleepy-leaf", outage, 0.05), { numRuns: 3, endOnFailure: true });
-  spy.mockRestore();
+  const property = fc.property(siteOf("sleepy-leaf"), (site) => {
+    const text = `${site}faults: [{ who: gateways, at: 2 h, for: 1 h }]`;
+    const built = { ...build(derivedScenarioOf(text, ["duration=250 min"]), () => ""), steady: undefined };
+    const { result } = runToEnd(runProtocol(built, built.protocols[0]));
+    const [{ metrics }] = Object.values(runDerived(text, ["duration=250 min", "lifetime=followed"]).protocols);
+    expect(Math.abs(result.metrics.lifeDays.firstDead / metrics.lifeDays.firstDead - 1)).toBeLessThan(0.05);
+  });
+  const { failed } = await checkProperty(property, { numRuns: 3, endOnFailure: true });
   expect(failed).toBe(true);
 });

@@ -112,7 +112,7 @@ it("warns if a module never recovers its current after a fault", () => {
   const model = defineProtocol({
     summary: "Sends every second after a late boot.",
     node: (host) => ({
-      start: () => void (host.clockUs() > 3600e6 && host.setTimer(0, 1e6)),
+      start: () => void (host.clockUs() > Date.UTC(2026, 0, 1, 1) * 1000 && host.setTimer(0, 1e6)),
       onTimer: () => {
         host.sendDatagram(new Uint8Array(20));
         host.setTimer(0, 1e6);

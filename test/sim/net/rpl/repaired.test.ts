@@ -87,7 +87,10 @@ describe("after a relay's loss", () => {
       const isGood = (node) =>
         world.spec.nodes[node].isGateway ||
         (detours[node] >= 0 && meanLoss(node, detours[node]) < 0.3 && isGood(detours[node]));
-      const orphans = [...parents.keys()].filter((node) => tree.parents[node] === lost && isGood(node));
+      const canSearch = (node) => !world.medium.sleepsUnasked?.(node);
+      const orphans = [...parents.keys()].filter(
+        (node) => tree.parents[node] === lost && isGood(node) && canSearch(node),
+      );
       reach("a child has a detour", orphans.length > 0);
       expect(orphans.filter((node) => !reaches(node))).toEqual([]);
     });
@@ -100,6 +103,19 @@ describe("after a relay's loss", () => {
     expect((await checkProperty(healing("lpl", "routing=known"), { numRuns: 3, endOnFailure: true })).failed).toBe(
       true,
     );
+  });
+
+  it.each(["repaired", "rpl"])("a sleeping ESP-NOW sender finds the other gateway, with routing: %s", (routing) => {
+    const site = `duration: 30 min
+nodes: { count: 4, gateways: 2, mains: [node-1], placement: { kind: grid, spacing: 20 m } }
+channel: { environment: ideal }
+radio: { kind: wifi, link: esp-now, sleep: deep }
+sensor: { kind: vibration }
+faults: [{ who: gateways, pick: 1, at: 10 min }]`;
+    const world = worldAfter(site, [`routing=${routing}`]);
+    const lost = world.spec.faults[0].node;
+    expect([...routingTree(world.spec).parents.slice(1)]).toContain(lost);
+    expect(parentsOf(world)).not.toContain(lost);
   });
 
   it("fixed relays are repaired also where leaves move", () => {

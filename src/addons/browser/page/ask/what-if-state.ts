@@ -151,7 +151,7 @@ const FAULTS_PREFIX = "faults=";
 /** Centimetres are precise enough and keep the scenario short. */
 const CM_PER_M = 100;
 
-/** The changes made in the animation. They are compared with the baseline over the same measured time, and with the same routing. */
+/** The changes made in the animation. They are compared with the baseline over the same measured time. */
 function siteOverrides(state: WhatIfState): readonly string[] {
   const changes = [...positionOverrides(state), ...faultOverrides(state)];
   return changes.length === 0 ? [] : [...state.adjustable.inherited, ...changes];

@@ -71,7 +71,7 @@ export function buildSiteLayout(built: BuiltScenario): SiteLayout {
     samplePeriodUs: built.audience.samplePeriodUs,
     ...(firstAlarmUs < Infinity && { firstAlarmUs }),
     ...(log !== undefined && { log }),
-    seeksRoutes: world.routing === "rpl",
+    seeksRoutes: world.routing === "rpl" || world.routing === "repaired",
     faults: buildFaultTimeline(built),
     ...(writes && { writes }),
     protocols: protocols.map(({ name }) => ({ name, label: named.get(name)!.name })),

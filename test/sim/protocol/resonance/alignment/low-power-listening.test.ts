@@ -113,10 +113,11 @@ describe("nodes that are cut off from the anchors", () => {
   ];
 
   it("ask less and less often", () => {
-    const [early, late] = [["warmup=6 min", "duration=12 min"], ["warmup=3 h"]].map(
-      (set) => metricsOf([...outage(5), ...set]).lifeDays!.firstDead,
-    );
-    expect(late).toBeGreaterThan(1.3 * early);
+    const [early, late] = [["warmup=6 min", "duration=12 min"], ["warmup=3 h"]].map((set) => {
+      const { energyJ, aliveS } = metricsOf([...outage(5), ...set]);
+      return energyJ / aliveS;
+    });
+    expect(early).toBeGreaterThan(1.3 * late);
   });
 
   it("align once the gateway is back", () => {

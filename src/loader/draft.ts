@@ -31,9 +31,10 @@ export function draftScenario(
   if (ofModules.length > 0) return { draft, errors: ofModules };
   expandWrittenSite(draft);
   if (root.resolved === true) {
+    const errors = root.compare === undefined ? takeAsStated(draft) : [STORED_COMPARE];
     // A scenario that was stored without this setting had static routes.
     root.routing ??= "known";
-    return { draft, errors: root.compare === undefined ? takeAsStated(draft) : [STORED_COMPARE] };
+    return { draft, errors };
   }
   const site = Site.open(draft, access);
   if (!Array.isArray(site)) {

@@ -1,6 +1,6 @@
 /** An entry of `protocols` as the rules see it: decoded, and merged with the settings that it inherits. */
 
-import type { Parameters as ProtocolParameters } from "../../models/base/parameters.ts";
+import type { VariantCatalogue } from "../../models/base/parameters.ts";
 import type { MessageRoute, ProtocolProfile } from "../../sim/protocol/framework/protocol-profile.ts";
 import { SettingsDecoder, settingDefault } from "../scenario/decode.ts";
 import { type FreeSettings, scenarioDescription } from "../scenario/description.ts";
@@ -110,10 +110,11 @@ export class Row {
     return isResonance(this.kind);
   }
 
-  /** Whether a part is switched on, by the row or by its preset. A user's module may mean anything by these names. */
+  /** Whether a part is switched on, by the row or by its preset. A user's module that defines such a setting may mean anything by it. */
   has(part: "alignment" | "phase"): boolean {
     if (part === "phase" && this.profile.isPhaseLock) return true;
-    return !this.profile.isUserCode && isSettings(this.settings[part]);
+    const isRedefined = this.profile.isUserCode && Object.hasOwn(findProtocol(this.kind)?.parameters ?? {}, part);
+    return !isRedefined && isSettings(this.settings[part]);
   }
 }
 
@@ -131,7 +132,9 @@ export function listRows(site: RowSite): readonly Row[] {
 const isMerged = (kind: string, key: string): boolean => key === "encoder" || isNetworkOverride(kind, key);
 
 function decodeValid(kind: string, entry: FreeSettings): { settings: FreeSettings; invalidKeys: readonly string[] } {
-  const parameters: ProtocolParameters | undefined = findProtocol(kind)?.parameters;
+  // The catalogue adds the settings that all protocols share, such as `phase`.
+  const catalogue: VariantCatalogue = scenarioDescription.protocol.catalogue;
+  const parameters = Object.hasOwn(catalogue, kind) ? catalogue[kind].parameters : undefined;
   const settings: { [key: string]: unknown } = { kind };
   const invalidKeys = parameters === undefined ? ["kind"] : [];
   for (const [key, parameter] of Object.entries(parameters ?? {})) {

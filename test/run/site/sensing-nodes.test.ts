@@ -21,7 +21,7 @@ channel: { environment: ideal }
 radio: { listening: lpl }
 sensor: { kind: csv, file: log.csv, timestamp: time, node: node }
 protocols: { mqtt: }`;
-  const loaded = parseScenario(text, { file: "x.yaml" });
+  const loaded = parseScenario(text, { file: "x.yaml", read: () => ({ text: LOG }) });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { world, assumptions } = build(loaded.scenario, () => LOG);
   const sensing = world.nodes.filter(({ sensor }) => sensor !== undefined);

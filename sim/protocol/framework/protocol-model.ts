@@ -193,3 +193,18 @@ export function defineProtocol<const G extends Parameters>(model: ProtocolModel<
 export class ProtocolSettingError extends ModelError {
   override readonly name = "ProtocolSettingError";
 }
+
+/**
+ * @param alternative a protocol that reaches other nodes
+ * @throws ProtocolSettingError unless a gateway exists and is the only subscriber
+ */
+export function requireGatewaySink({ audience, gateways }: ProtocolContext, name: string, alternative: string): void {
+  if (audience !== "sink")
+    throw new ProtocolSettingError(
+      `${name} nodes communicate only with gateways, so readings reach no other node`,
+      [],
+      `write audience: sink, or use ${alternative}`,
+    );
+  if (gateways === 0)
+    throw new ProtocolSettingError(`${name} needs a gateway, but there is none`, [], "write nodes: { gateways: 1 }");
+}

@@ -41,11 +41,14 @@ export const RPL_DEFAULTS: RplSettings = {
   routeLifetimeUs: 1_800_000_000,
 };
 
-/** For moving relays under `routing: repaired`: slow timers that spare batteries, all within Contiki-NG's ranges. Our choice. */
+/**
+ * For moving relays under `routing: repaired`, and a step of `tune`: slow timers that spare batteries, all within Contiki-NG's ranges. Our
+ * choice. Rarer probes lose readings: see docs/models/mobility.md.
+ */
 export const BATTERY_SETTINGS: RplSettings = {
   ...RPL_DEFAULTS,
   trickle: { minIntervalUs: 16_384_000, doublings: 10, redundancy: 1 },
-  probeIntervalUs: 3_600_000_000,
+  probeIntervalUs: 512_000_000,
   disIntervalUs: 128_000_000,
   routeLifetimeUs: 15_240_000_000,
 };

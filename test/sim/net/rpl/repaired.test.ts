@@ -166,7 +166,7 @@ protocols: [mqtt-sn]`;
 
   it("gives moving relays RPL with the timers that the manual states", () => {
     const timers =
-      "rpl={ minInterval: 16384 ms, doublings: 10, redundancy: 1, probeInterval: 1 h, disInterval: 128 s, routeLifetime: 254 min }";
+      "rpl={ minInterval: 16384 ms, doublings: 10, redundancy: 1, probeInterval: 512 s, disInterval: 128 s, routeLifetime: 254 min }";
     const [byDefault, stated] = [[], ["routing=rpl", timers]].map((set) => only(runDerived(MOVING, set)));
     expect(byDefault).toMatchObject({ routing: "rpl", digest: stated.digest });
   });

@@ -4,7 +4,7 @@ import type { VariantCatalogue } from "../../models/base/parameters.ts";
 import type { MessageRoute, ProtocolProfile } from "../../sim/protocol/framework/protocol-profile.ts";
 import { SettingsDecoder, settingDefault } from "../scenario/decode.ts";
 import { type FreeSettings, scenarioDescription } from "../scenario/description.ts";
-import { isNetworkOverride, mergeSection } from "../scenario/network-overrides.ts";
+import { checkRadioOverride, isNetworkOverride, mergeSection } from "../scenario/network-overrides.ts";
 import { describeRouteSite, findProtocol, isResonance, profileOf } from "../scenario/protocol-profile.ts";
 import type { Settings } from "../scenario/resolved.ts";
 import { isSettings, sectionOf, valueAt } from "../scenario/shape.ts";
@@ -153,11 +153,12 @@ function mergeRadio(site: RowSite, own: unknown, common: unknown): { merged: unk
   const { root, written } = site.draft;
   const shared = { ...root, radio: common };
   expandRadio(shared);
-  const merged =
-    (own ?? undefined) === undefined ? shared.radio : mergeSection(written, "radio", own, site.settings.radio);
+  const { radio } = site.settings;
+  const isOwn = (own ?? undefined) !== undefined && checkRadioOverride(own, radio.kind, []).length === 0;
+  const merged = isOwn ? mergeSection(written, "radio", own, radio) : shared.radio;
   const decoder = new SettingsDecoder();
   const decoded = decoder.decode(scenarioDescription.settings.radio, merged ?? {});
-  return { merged, decoded: (decoder.errors.length === 0 ? decoded : site.settings.radio) as RowRadio };
+  return { merged, decoded: (decoder.errors.length === 0 ? decoded : radio) as RowRadio };
 }
 
 /** Calls a function again only if an argument is another object or value than the last time. */

@@ -83,7 +83,7 @@ describe("--chart", () => {
     expect(stderr).toMatch(/^Caption: /);
   });
 
-  it("exports a run's chart, which a later run replaces unless it was edited", async () => {
+  it("exports a run's chart, which a later run removes unless it was edited", async () => {
     const run = () => called("run", "./three.yaml", "--out", "./one");
     const draw = () => called("report", "./one", "--chart", "latency", "--format", "pdf");
     await run();
@@ -94,7 +94,7 @@ describe("--chart", () => {
     expect(existsSync(file)).toBe(false);
     await draw();
     writeFileSync(file, "edited");
-    expect((await run()).code).toBe(2);
+    expect((await run()).code).toBe(0);
     expect(readFileSync(file, "utf8")).toBe("edited");
   });
 

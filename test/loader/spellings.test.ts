@@ -241,15 +241,15 @@ it.runIf(hasKind("quantities"))(
     const quantities = "[{ name: a, unit: °C, range: [0, 40] }, { name: b, range: [30, 100] }]";
     const problemsWith = (delta, ...more) => {
       const set = [
-        `sensor={ kind: quantities, quantities: ${quantities}, machine: {} }`,
-        `protocols={ mqtt: { delta: ${delta} } }`,
+        `sensor={ kind: quantities, quantities: ${quantities}, machine: { every: 1 min, fault: { every: 1 h, lasts: 5 min } } }`,
+        `protocols={ deadband: { delta: ${delta} } }`,
       ];
       const site = { duration: "1 h", topology: "line" };
       return problemsIn(parseScenario({ data: site }, { file: "site.yaml", set: [...set, ...more] })).map(
         ({ path }) => path,
       );
     };
-    for (const delta of ["0.5 °C", "10 %"]) expect(problemsWith(delta)).toEqual(["protocols.mqtt.delta"]);
+    for (const delta of ["0.5 °C", "10 %"]) expect(problemsWith(delta)).toEqual(["protocols.deadband.delta"]);
     expect([problemsWith(0.0125), problemsWith("0.5 °C", "resolved=true")]).toEqual([[], []]);
   },
 );

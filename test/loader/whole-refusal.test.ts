@@ -377,10 +377,13 @@ describe("a log's columns", () => {
 });
 
 it("asks the equal questions of many rows once, with one line that answers them all", () => {
-  const rows = Array.from({ length: 30 }, (_, i) => [`row-${i}`, { kind: i % 2 ? "resonance" : "deadband" }]);
+  const rows = Array.from({ length: 30 }, (_, i) => [
+    `row-${i}`,
+    { kind: "resonance", ...(i % 2 && { threshold: 0.3 }) },
+  ]);
   const site = { ...siteWith(), protocols: Object.fromEntries(rows) };
   const { problems, completed } = refusalOf(site);
-  expect(problems.map(({ path }) => path)).toEqual(["protocols.row-0.delta", "protocols.row-1.threshold"]);
+  expect(problems.map(({ path }) => path)).toEqual(["protocols.row-0.threshold", "protocols.row-1.threshold"]);
   expect(pathsOf(parse(completed))).toEqual([]);
 });
 

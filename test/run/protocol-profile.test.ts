@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { loadScenario, run } from "../../src/index.ts";
 import { parseScenario } from "../../src/loader/load.ts";
+import { build } from "../../src/run/setup/build.ts";
 import { upgradeScenario } from "../../src/run/store/upgrade-scenario.ts";
 import { builtInCatalogues } from "../../src/scenario/built-in-catalogues.ts";
 import { codesOf } from "../support/diagnostics.ts";
@@ -113,10 +114,11 @@ describe("a module", () => {
       false,
     ],
     ["decides by the built network", "traits: (_, { nodes }) => ({ needs: { routes: nodes > 2 } }),", {}, {}, true],
-  ])("is asked for routing where a relay fails, or not, if it %s", (_, members, own, site, isAsked) => {
+  ])("has its routes repaired where a relay fails, or not, if it %s", (_, members, own, site, isRepaired) => {
     const faults = [{ kind: "down", who: ["node-1"], at: "15 min" }];
-    const { problems = [] } = load({ mine: { from: moduleWith(members), ...own } }, { faults, ...site });
-    expect(problems.map(({ path }) => path)).toEqual(isAsked ? ["routing"] : []);
+    const { scenario } = load({ mine: { from: moduleWith(members), ...own } }, { faults, ...site });
+    const [{ protocol }] = build(scenario, () => "").protocols;
+    expect(protocol.routes).toBe(isRepaired ? "repaired" : "precomputed");
   });
 
   it("keeps its own link in a stored scenario, which has that written out", () => {

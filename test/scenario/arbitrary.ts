@@ -126,9 +126,12 @@ export function scenarios(): fc.Arbitrary<Scenario> {
     .map(({ described, place, protocols }) => withAnswers(withoutLogs(makeValid({ ...described, protocols }, place))));
 }
 
-/** The rules would read a log of numbers, and the generated names are those of no files. So such a scenario is taken as it is stated. */
+/**
+ * The rules would read a log of numbers, and the generated names are those of no files. They would also refuse the unit of a sensor value
+ * beside texts. So such a scenario is taken as it is stated.
+ */
 function withoutLogs(scenario: Scenario): Scenario {
-  return /"kind":"(csv|quantities)"/.test(JSON.stringify(scenario)) ? { ...scenario, resolved: true } : scenario;
+  return /"kind":"(csv|quantities|text)"/.test(JSON.stringify(scenario)) ? { ...scenario, resolved: true } : scenario;
 }
 
 type Scenario = { [key: string]: unknown };

@@ -41,7 +41,7 @@ export function withAnswers(settings: object): object {
 }
 
 /** A reader that finds the same short log under any name. */
-export const readAnyLog = () => ({
-  text: "timestamp,value\n2026-01-01 00:00,1\n2026-01-01 00:01,5\n2026-01-01 00:02,3\n",
+export const readAnyLog = (path: string) => ({
+  text: path.endsWith(".json") ? "[]" : "timestamp,value\n2026-01-01 00:00,1\n2026-01-01 00:01,5\n2026-01-01 00:02,3\n",
   sha256: "any log",
 });

@@ -8,7 +8,7 @@ import { cellOverrides, firstCells } from "../../../src/loader/sweep/cells.ts";
 import { type LoadSweepOptions, loadSweep } from "../../../src/loader/sweep/load-sweep.ts";
 import { readSweep } from "../../../src/loader/sweep/read-sweep.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { type ProblemDetails, problemAt, problemsIn } from "../../scenario/support.ts";
+import { type ProblemDetails, problemAt, problemsIn, readAnyLog } from "../../scenario/support.ts";
 import { hasKind } from "../../support/kinds.ts";
 
 const HALL = `duration: 1 h
@@ -128,7 +128,7 @@ describe("a sweep", () => {
     () => {
       const more = "sweep: { sensor: [{ kind: csv, file: a.csv }], sensor.windows: w.json }";
       const files = (set: readonly string[]) => {
-        const study = sweep(more, { file: "scenarios/hall.yaml", workingDirectory: "/work", set });
+        const study = sweep(more, { file: "scenarios/hall.yaml", workingDirectory: "/work", set, read: readAnyLog });
         return [...enumerateCells(study.axes)].map(({ parameters }) => {
           const loaded = study.scenario(parameters);
           return loaded.ok && loaded.scenario.settings.sensor;

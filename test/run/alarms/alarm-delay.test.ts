@@ -20,7 +20,8 @@ describe("the alarm delay", () => {
     audience: { alarm: { above: 30 } },
     protocols: { deadband: { delta: 1 } },
   };
-  const outage = { faults: [{ who: "gateways", at: "150 s", for: "3 min", recovery: "ignored" }] };
+  // With static routes, the node delivers again as soon as its gateway is back.
+  const outage = { routing: "known", faults: [{ who: "gateways", at: "150 s", for: "3 min", recovery: "ignored" }] };
 
   it("has the wait for a sample and the way to the subscriber", () => {
     const result = resultOf(site);

@@ -194,14 +194,14 @@ describe("a start-up without progress", () => {
 });
 
 describe("nodes that stay unaligned", () => {
-  /** One node is cut off from the start. */
+  /** One node's frames are corrupt from the start. That is part of the site, so the run itself gives the lifetime. */
   const island = (count: number) => [
     ...ALIGNED,
     alignment("anchors=24"),
     `nodes={ count: ${count}, placement: { kind: grid, spacing: 3 m } }`,
     "radio.listening=lpl",
     "warmup=5 min",
-    "faults=[{ kind: partition, who: [node-9], at: 1 s }]",
+    "faults=[{ kind: corrupted, who: [node-9], at: 1 s, share: 100 % }]",
   ];
 
   it("are named if they decide the lifetime, and the remedy works", () => {

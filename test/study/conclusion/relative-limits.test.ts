@@ -14,7 +14,7 @@ import {
   seedsToDecide,
   toConclusion,
 } from "../../../src/study/conclusion/index.ts";
-import { selectionOverrides, selectProtocols } from "../../../src/study/protocol-selection.ts";
+import { applyOnly, selectProtocols } from "../../../src/study/protocol-selection.ts";
 import { assertProperty, reach } from "../../support/properties.ts";
 import { scenarioOf } from "../../support/scenarios.ts";
 import { studyOf } from "./made-study.ts";
@@ -90,7 +90,7 @@ expect: [${GATE}]`);
     expect(scenario.settings.verdict.require).toEqual([GATE]);
     const kept = (...names) => selectProtocols(scenario, names).settings.expect;
     expect([kept("lazy", "stock"), kept("lazy"), kept("stock")]).toEqual([[GATE], [], []]);
-    const select = (name) => () => selectionOverrides(selectProtocols(scenario, [name]), "s.yaml");
+    const select = (name) => () => applyOnly(scenario, [name]);
     expect(select("lazy")).toThrow(InputError);
     expect(select("stock")).not.toThrow();
   });

@@ -13,7 +13,7 @@ const DEFAULTS: DraftOptions = { unit: undefined, folder: "/logs" };
 /** The settings of the scenario that is written for a log. */
 function drafted(text: string, options: Partial<DraftOptions> = {}) {
   const { text: scenario } = draftScenario("/logs/my log.csv", text, { ...DEFAULTS, ...options });
-  const loaded = parseScenario(scenario, { file: "/logs/scenario.yaml" });
+  const loaded = parseScenario(scenario, { file: "/logs/scenario.yaml", read: () => ({ text }) });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   return { ...loaded.scenario, scenario };
 }

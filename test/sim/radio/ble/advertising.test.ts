@@ -137,7 +137,7 @@ describe("settings that BLE advertising cannot support are rejected before the r
   it.each([
     { key: "security", found: "link", expected: "none" },
     { key: "security", found: "tls", expected: "none" },
-    { key: "routing", found: "rpl", expected: "known" },
+    { key: "routing", found: "rpl", expected: "repaired or known" },
   ])("$key: $found, except for Bluetooth Mesh", ({ key, found, expected }) => {
     const extraYaml = `${key}: ${found}`;
     expect(() => runText(beacons({ extraYaml }))).toThrow(setupError({ path: [key], found, expected }));

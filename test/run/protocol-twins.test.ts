@@ -38,6 +38,11 @@ const readings = { duration: "6 min", sensor, nodes: line("20 m"), channel: { en
 const SITES = {
   "low-power listening": { ...readings, protocols: { mqtt: {}, resonance: { threshold: "7 Hz" } } },
   "all subscribe": { ...readings, audience: "all" },
+  "moving subscribers": {
+    ...readings,
+    audience: "all",
+    nodes: { ...readings.nodes, mobility: { kind: "gauss-markov", speed: "1 m/s" } },
+  },
   "a relay fails": { ...readings, faults: [{ kind: "down", who: ["node-1"], at: "4 min" }] },
   "Wi-Fi beside MQTT": { ...readings, radio: { kind: "wifi", sleep: "deep" }, protocols: { mqtt: {} } },
   "Wi-Fi beside raw UDP": { ...readings, radio: { kind: "wifi", sleep: "deep" }, protocols: { "send-all": {} } },
@@ -107,7 +112,7 @@ describe("under another name, a protocol gets the same questions, derived values
   });
 
   it.each([
-    ["questions", "coap", "a relay fails", { route: () => undefined }, ({ problems }) => problems],
+    ["questions", "deadband", "moving subscribers", { route: () => "tree" }, ({ problems }) => problems],
     ["derived values", "por", "low-power listening", { profile: {} }, ({ derived }) => derived],
     ["digests", "deadband", "Wi-Fi beside MQTT", { route: () => "flood" }, ({ protocols }) => protocols.p.digest],
     ["comparison", "mqtt-sn", "low-power listening", { profile: { transport: "udp" } }, ({ versus }) => versus],

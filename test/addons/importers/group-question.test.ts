@@ -77,10 +77,11 @@ describe.each(CASES)("recordings in %s", (_, files, settings, answers) => {
 });
 
 describe("the question about groups", () => {
-  it("offers no split that leaves a state on one side", () => {
-    expect(answersOf(writeFolder(named("a/1 b/2")), {})).toEqual(["none"]);
+  it("is not asked if every split by groups would leave a state on one side", () => {
+    const groupOf = (files, settings) => open(writeFolder(files), settings).opened.scenario.settings.sensor.group;
+    expect(groupOf(named("a/1 b/2"), {})).toBe("none");
     const byColumn = { "1.csv": table("state", ["ok"]), "2.csv": table("state", ["worn"]) };
-    expect(answersOf(writeFolder(byColumn), { state: "state" })).toEqual(["none"]);
+    expect(groupOf(byColumn, { state: "state" })).toBe("none");
   });
 
   it("is asked for a list of files, and for the recordings that node names", () => {

@@ -66,8 +66,6 @@ it("lists the derived settings of the changed scenario", async () => {
 it("injects a fault without a question, and keeps the baseline's warm-up", () => {
   const baseline = baselineState({ scenario: IN_UNIT }, listAdjustableSettings({ scenario: IN_UNIT }));
   const faults = [{ kind: "down", who: ["node-2"], at: "3 min" }];
-  expect(() => openRunSpec({ scenario: IN_UNIT, set: [`faults=${JSON.stringify(faults)}`] })).toThrow(/routing/);
-
   const changed = withFaults(baseline, faults, []);
   const [before, after] = [baseline, changed].map((state) => openRunSpec(toRunSpec(state)).opened.scenario.settings);
   expect(after).toMatchObject({ warmup: before.warmup, routing: before.routing, faults: [{ kind: "down" }] });

@@ -43,10 +43,10 @@ it("the notes and sentences state the limits of what was simulated", () => {
   const relayLoss = (more) => reportOf(undefined, undefined, { relays: 3, vital: 1, behind: 4, ...more });
   expect(sentences(relayLoss({ stranded: 4 }))).toContain("no alternative");
   expect(faultSentences(relayLoss({ stranded: 1 }))[0]).toMatch(/4 of 8 .*, 1 of which/);
-  expect(notes(relayLoss({ stranded: 1 }))).toContain("Routes");
+  expect(notes(relayLoss({ stranded: 1 }))).toContain("routing: known");
   const repaired = relayLoss({ vital: 0, stranded: 0, isRepaired: true });
   expect(sentences(repaired)).toMatch(/4 of 8 .*another route/);
-  expect(notes(repaired)).not.toContain("Routes");
+  expect(notes(repaired)).not.toContain("routing: known");
 });
 
 it("with several gateways, the text states that all fail together", () => {

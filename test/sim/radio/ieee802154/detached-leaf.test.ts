@@ -49,7 +49,8 @@ protocols: { p: { kind: mqtt-sn, qos: -1, delta: 12 Hz, payload: binary } }
     const count = (duration: string) => {
       searches.mockClear();
       metricsOf(TEXT, ...RPL, faults, "radio.leaves.pollInterval=1 min", "warmup=0 s", `duration=${duration}`);
-      return searches.mock.calls.length;
+      // The steady run follows with its own leaves.
+      return searches.mock.contexts.filter((polling, _, [ordinary]) => polling === ordinary).length;
     };
     const leaves = 2;
     expect(Math.abs(count("8 h") - count("4 h") - leaves * 12)).toBeLessThanOrEqual(leaves);

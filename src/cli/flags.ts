@@ -114,7 +114,7 @@ export function parseShard(text: string | undefined): Effect.Effect<{ part: numb
 export const only = textFlag(
   "only",
   "protocols",
-  "Run only these of the scenario's protocols, e.g. --only mqtt,resonance",
+  "Run and check only these of the scenario's protocols, e.g. --only mqtt,resonance",
 );
 
 /** The protocols that `--only` names. */

@@ -75,6 +75,14 @@ describe("a scenario's expectations", () => {
     expect(texts).toEqual(["deliveryRatio > 0.5", "messages > 1000"]);
   });
 
+  it.each([
+    ["run", 'expect=["send-al: messages > 0"]'],
+    ["sweep", 'expect=["send-all: messages > deadbnd"]'],
+    ["run", 'verdict.require=["messages < deadbnd"]'],
+  ])("with a mistyped protocol are refused by %s --only too: %s", async (command, setting) => {
+    expect((await called(command, "./met.yaml", "--only", "send-all", "--set", setting)).code).toBe(2);
+  });
+
   it("are evaluated over a sweep's seeds, which --until certain adds until the outcome is significant", async () => {
     const sweep = (expected: string, ...words: readonly string[]) =>
       called("sweep", "./met.yaml", "--out", "./sweep", "--set", `expect=${expected}`, ...words);

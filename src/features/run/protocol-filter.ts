@@ -16,6 +16,7 @@ export function restrictProtocols(request: Request, names: readonly string[]): R
   const loaded = parseScenario(read.bytes, { file, set, read: inputReader(), ...(seed !== undefined && { seed }) });
   if (!loaded.ok) return request;
   const selected = applyOnly(loaded.scenario, names);
+  if (selected === loaded.scenario) return request;
   const overrides = selectionOverrides(selected, file);
   return { ...request, set: [...set, ...overrides], selection: overrides[0] };
 }

@@ -1,9 +1,11 @@
 /** What a scenario asks of its results, parsed. Rules and searches read this, and never the texts. */
 
+import type { Scenario } from "../../scenario/resolved.ts";
+import type { SettingPath } from "../../scenario/value-error.ts";
 import { worstPathOf } from "../metrics/metric-value.ts";
 import { ALARM_DELAY } from "../metrics/registry.ts";
-import { type Expectation, readExpectation } from "./parse-expectation.ts";
-import { parseObjective } from "./parse-verdict.ts";
+import { type Expectation, type ExpectationError, expectationErrors, readExpectation } from "./parse-expectation.ts";
+import { parseObjective, rivalsOf, verdictErrors } from "./parse-verdict.ts";
 
 export interface Goals {
   /** Those of `verdict.require`. */
@@ -25,6 +27,19 @@ export function readGoals({ verdict, expect }: WrittenGoals): Goals {
   );
   const objective = parseObjective(verdict?.by)?.metric ?? [];
   return { limits, expectations, soughtMetrics: limits.map(({ metric }) => metric.paths[0]).concat(objective) };
+}
+
+/** The errors of a scenario's expectations, limits and objective. */
+export function findGoalErrors(scenario: Scenario): readonly (ExpectationError & { readonly path: SettingPath })[] {
+  const { settings, sensorUnit } = scenario;
+  const { expect, verdict, protocols, nodes } = settings;
+  const groups = (nodes.groups ?? []).flatMap(({ name }) => name ?? []);
+  const ofExpect = expectationErrors(expect, Object.keys(protocols), groups, sensorUnit);
+  const ofVerdict = verdict ? verdictErrors(verdict, groups, sensorUnit, rivalsOf(scenario)) : [];
+  return [
+    ...ofExpect.map(({ index, ...error }) => ({ ...error, path: ["expect", index] })),
+    ...ofVerdict.map((error) => ({ ...error, path: ["verdict", ...error.path] })),
+  ];
 }
 
 /** Whether the alarm delay decides an upper limit or an expectation. */

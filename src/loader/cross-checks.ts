@@ -95,9 +95,12 @@ function kindOf(written: unknown): unknown {
 /** By kind of sensor, what a filter's number means where the samples have no single unit. */
 const UNITLESS_VALUES: { readonly [sensor: string]: string } = {
   quantities:
-    "a share of each quantity's range, such as 0.0125 for 0.5 °C of 40 °C, since the quantities have several units",
+    "a plain number that is a share of each quantity's range, such as 0.0125 for 0.5 °C of 40 °C, since the quantities have several units",
   text: "a plain number, since texts have no unit",
 };
+
+/** Whether the samples of a kind of sensor have no single unit. */
+export const lacksUnit = (sensorKind: unknown): boolean => Object.hasOwn(UNITLESS_VALUES, String(sensorKind));
 
 /** Refuses each unit that the sensor's samples lack. A stored scenario keeps its meaning, which ignores the unit. */
 export function checkUnits(

@@ -8,9 +8,10 @@ import { DEADBAND_PARAMETER } from "../scenario/describe-compare.ts";
 import { type FreeSettings, type MutableSettings, scenarioDescription } from "../scenario/description.ts";
 import { isResonance } from "../scenario/protocol-profile.ts";
 import { parseQuantity, printQuantity } from "../scenario/quantity.ts";
-import { isSettings, sectionOf } from "../scenario/shape.ts";
+import { isSettings, sectionOf, valueAt } from "../scenario/shape.ts";
 import { kindOf } from "../scenario/short-forms.ts";
 import type { InvalidSetting, SettingPath } from "../scenario/value-error.ts";
+import { lacksUnit } from "./cross-checks.ts";
 
 /** With fewer of the encoder's steps in a deadband, noise at the edge of a step would be sent at every sample. */
 export const STEPS_MIN = 1.5;
@@ -45,8 +46,12 @@ export interface Scale {
   readonly steps: number;
 }
 
-/** Decodes a deadband and an encoder, or returns what is wrong with them. */
+/** Decodes a deadband and an encoder, or returns what is wrong with them. The encoder's errors have their paths in the scenario's. */
 export function readScale({ value, path }: WrittenDeadband, encoder: unknown): Scale | InvalidSetting[] {
+  const decoder = new SettingsDecoder();
+  const decoded = decoder.decode(scenarioDescription.settings.encoder, encoder, ["encoder"]);
+  const unknownKind = decoder.errors.filter((error) => error.path.at(-1) === "kind");
+  if (unknownKind.length > 0 && isSettings(encoder) && encoder.kind !== undefined) return unknownKind;
   const refuse = (found: string, expected: string, hint: string): InvalidSetting[] => [
     { path, about: "value", found, expected, hint },
   ];
@@ -56,8 +61,6 @@ export function readScale({ value, path }: WrittenDeadband, encoder: unknown): S
       "an encoder that gives each reading between a lowest and a highest one its own vector",
       "write encoder: { kind: level-hdc, range: [LOWEST, HIGHEST] } at the top level",
     );
-  const decoder = new SettingsDecoder();
-  const decoded = decoder.decode(scenarioDescription.settings.encoder, encoder, ["encoder"]);
   const deadband = decoder.decode(DEADBAND_PARAMETER, value, path) as number;
   if (decoder.errors.length > 0) return decoder.errors;
   const { range, dimensions, levels } = decoded as { range: [number, number]; dimensions: number; levels?: number };
@@ -76,7 +79,9 @@ export function dimensionsFor(
 }
 
 /** The thresholds of Resonance that are written with a unit, by protocol. */
-export function findDeadbandThresholds({ protocols }: FreeSettings): Map<string, WrittenDeadband> {
+export function findDeadbandThresholds({ protocols, sensor }: FreeSettings): Map<string, WrittenDeadband> {
+  // The decoder then refuses the unit.
+  if (lacksUnit(kindOf("", sensor))) return new Map();
   const entries = Object.entries(isSettings(protocols) ? protocols : {}).flatMap(([name, entry]) => {
     const value = isResonance(kindOf(name, entry)) && isSettings(entry) ? entry.threshold : undefined;
     if (typeof value !== "string") return [];
@@ -100,7 +105,7 @@ export function fitThresholds(
     const entry = (root.protocols as FreeSettings)[name] as FreeSettings;
     const encoder = encoderOf(entry, root);
     const scale = readScale(written, encoder);
-    if (Array.isArray(scale)) return scale;
+    if (Array.isArray(scale)) return scale.map((error) => locateInRow(error, name, entry));
     const fitted = fitFilter(scale, keepsEncoders, written.anchors);
     if (fitted === undefined) {
       const least = printQuantity("sensor", roundUp((STEPS_MIN * (scale.high - scale.low)) / scale.steps), scale.unit);
@@ -117,6 +122,12 @@ export function fitThresholds(
     root.protocols = { ...(root.protocols as FreeSettings), [name]: fittedEntry };
   }
   return [];
+}
+
+/** Moves an error of the encoder to a row, if the row has that setting itself. */
+export function locateInRow(error: InvalidSetting, name: string, entry: FreeSettings): InvalidSetting {
+  const isOwn = error.path[0] === "encoder" && valueAt(entry, error.path.slice(0, 2)) !== undefined;
+  return isOwn ? { ...error, path: ["protocols", name, ...error.path] } : error;
 }
 
 /** Rounds a positive number up to three significant digits. */

@@ -4,14 +4,14 @@ import type { Parameter, VariantCatalogue } from "../../models/base/parameters.t
 import { COMPARED_TITLES } from "./describe-compare.ts";
 
 /** The point of a decimal number. The points of `802.15.4` are separators. */
-const DECIMAL_POINT = /(?<=(?<![\d.])\d+)\.(?=\d+(?!\.?\d))/gu;
+const DECIMAL_POINT = /(?<=(?<![\d.])\d+|^)\.(?=\d+(?!\.?\d))/gu;
 
-/** A name without its case and separators. A decimal point becomes a comma, so that 5.5 is not 55. */
+/** A name without its case and separators. A decimal point becomes a comma, so that 5.5 is not 55, and a sign stays. */
 export const fold = (name: string): string =>
   name
     .toLowerCase()
     .replace(DECIMAL_POINT, ",")
-    .replace(/[ ._()-]/gu, "");
+    .replace(/(?!^-\d)[ ._()-]/gu, "");
 
 /**
  * Returns the one name that a word stands for.

@@ -11,6 +11,7 @@ import { parseScenario, ScenarioLoader } from "../../src/loader/load.ts";
 import { parseRespelt } from "../../src/loader/respell.ts";
 import { sampleCells } from "../../src/loader/sweep/cells.ts";
 import { loadSweep } from "../../src/loader/sweep/load-sweep.ts";
+import { findMetric } from "../../src/run/metrics/registry.ts";
 import { scenarioDescription } from "../../src/scenario/description.ts";
 import { parseYaml } from "../../src/scenario/parse-yaml.ts";
 import { matchKind } from "../../src/scenario/spelling.ts";
@@ -223,8 +224,12 @@ describe("a swept layout", () => {
 });
 
 it.each([
-  ["radio={ kind: wifi, sleep: deep, rate: VALUE }", "5.5 mbit/s", ["55 Mbit/s", "1.1 Mbit/s"]],
-  ["nodes.accelerator={ kind: slim-llama, clock: VALUE }", "25mhz", ["2.5 MHz", "20.0 MHz"]],
+  [
+    "radio={ kind: wifi, sleep: deep, rate: VALUE }",
+    "5.5 mbit/s",
+    ["55 Mbit/s", "1.1 Mbit/s", ".11 Mbit/s", "-1 Mbit/s"],
+  ],
+  ["nodes.accelerator={ kind: slim-llama, clock: VALUE }", "25mhz", ["2.5 MHz", "20.0 MHz", ".25 MHz"]],
   ["radio={ kind: VALUE, listening: lpl }", "IEEE 802.15.4", ["IEEE 80215.4"]],
 ])("a number in a name must match exactly: %s", (setting, same, others) => {
   const loads = (value) =>
@@ -252,4 +257,15 @@ it.runIf(hasKind("quantities"))(
     for (const delta of ["0.5 °C", "10 %"]) expect(problemsWith(delta)).toEqual(["protocols.deadband.delta"]);
     expect([problemsWith(0.0125), problemsWith("0.5 °C", "resolved=true")]).toEqual([[], []]);
   },
+);
+
+it("a percentile with a decimal point is not the one without it", () =>
+  expect(["p99 latency", "p9.9 latency"].map((name) => findMetric(name) !== undefined)).toEqual([true, false]));
+
+it.each([
+  ["protocols.resonance.encoder={ kind: level-hdc, range: [5, 1] }", "protocols.resonance.encoder.range"],
+  ["protocols.resonance.encoder={ kind: levl-hdc }", "protocols.resonance.encoder.kind"],
+  ["encoder={ kind: levl-hdc }", "encoder.kind"],
+])("an invalid encoder beside a threshold in a unit is the only error, at its own place: %s", (setting, path) =>
+  expect(problemsIn(load(textWith(), [setting])).map((problem) => problem.path)).toEqual([path]),
 );

@@ -13,6 +13,7 @@ import type { InvalidSetting } from "../../scenario/value-error.ts";
 import {
   dimensionsFor,
   encodesLevels,
+  locateInRow,
   readScale,
   roundUp,
   type Scale,
@@ -49,7 +50,7 @@ export function deriveVectors(site: Site): void {
     const deadband = deadbands.get(row.name);
     const scale = deadband && readScale(deadband, encoder);
     if (Array.isArray(scale)) {
-      site.refuse(...scale);
+      site.refuse(...scale.map((error) => locateInRow(error, row.name, row.entry)));
       return;
     }
     const neededDimensions = scale ? dimensionsFor(scale, STEPS_FOR_EQUAL) : 0;

@@ -6,19 +6,22 @@
 import { spawnSync } from "node:child_process";
 import fs, {
   chmodSync,
+  chownSync,
   cpSync,
   existsSync,
   mkdirSync,
+  mkdtempSync,
   readdirSync,
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { hostname } from "node:os";
 import { basename, dirname, join, relative } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { sha256Hex } from "../../src/run/store/sha256.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { calledIn } from "./call.ts";
@@ -329,4 +332,124 @@ it("an empty file, as `mktemp` makes it, is replaced, and so are the temporary f
   plant(`.resonance-${hostname()}-${spawnSync(process.execPath, ["-e", ""]).pid}-abc123/all.csv`);
   expect((await call("results ./swept --out ./o/all.csv")).code).toBe(0);
   expect([...hashesIn(out).keys()]).toEqual([".resonance.json", "all.csv"]);
+});
+
+it.each([
+  [RUN, "report ./o/run --chart map", `${RUN} --seed 2`],
+  [SWEEP, "report ./o/sweep --metric pdr --format svg", `${SWEEP} --set duration=2min`],
+  [SWEEP, "report ./o/sweep --chart map --format pdf", `${SWEEP} --set duration=2min`],
+])("after `%s` and a damaged ledger, `%s` works, and its figure goes with its results", async (first, draw, second) => {
+  rmSync(out, { recursive: true, force: true });
+  await call(first);
+  const figure = relative("o", (await call(draw)).stdout.trim());
+  const mine = join(dirname(figure), "overview.svg");
+  plant(mine);
+  for (const line of [draw, second]) {
+    plant(join(dirname(figure), "../.resonance.json"), "<<<<<<< HEAD");
+    const { code, stderr } = await call(line);
+    expect([code, hashesIn(out).has(figure), isKept(mine)], stderr).toEqual([0, line === draw, true]);
+  }
+});
+
+describe.skipIf(process.platform === "win32")("with POSIX permissions and links", () => {
+  const isRoot = process.getuid?.() === 0;
+  const TEAM = 60_000;
+  const modeOf = (path: string) => statSync(join(out, path)).mode & 0o7777;
+  const reset = () => {
+    rmSync(out, { recursive: true, force: true });
+    mkdirSync(out);
+  };
+  /** Permissions do not bind root, so it runs the command as another user. */
+  const callAs = (uid: number, umask: string, line: string, gid = TEAM) => {
+    chmodSync(temporary.folder, 0o755);
+    const words = ["-c", `umask ${umask} && exec "$@"`, "sh", process.execPath, LAUNCHER, ...line.split(" ")];
+    return spawnSync("sh", words, { cwd: temporary.folder, encoding: "utf8", ...(isRoot && { uid, gid }) });
+  };
+
+  it.each([0o600, 0o640])("a changed sweep keeps each mode (%i), also if it stops before its page", async (mode) => {
+    reset();
+    await call(SWEEP);
+    const paths = [...hashesIn(out).keys()];
+    for (const path of paths) chmodSync(join(out, path), mode);
+    const changed = `${SWEEP} --set duration=2min`;
+    for (const line of [changed, `${SWEEP} --set duration=3min --shard 1/2`, SWEEP])
+      expect((await call(line)).code).toBe(0);
+    expect(paths.map(modeOf)).toEqual(paths.map(() => mode));
+    expect([...hashesIn(out).keys()]).toEqual(paths);
+  });
+
+  it("a team's folder takes the runs of each member, and a sweep is as writable as the umask allows", () => {
+    reset();
+    if (isRoot) chownSync(out, 0, TEAM);
+    chmodSync(out, 0o2775);
+    const lines = [
+      ["022", "run a.yaml --out o"],
+      ["022", "run a.yaml --out o --seed 2"],
+      ["002", "sweep a.yaml --seeds 1 --out o/sweep"],
+      ["002", "sweep a.yaml --seeds 2 --out o/sweep"],
+    ];
+    for (const [i, [umask, line]] of lines.entries()) {
+      const { status, stderr } = callAs(TEAM + i, umask, line);
+      expect(status, stderr).toBe(0);
+    }
+    expect(["tables", "sweep/results.sqlite"].map(modeOf)).toEqual([0o2775, 0o664]);
+  });
+
+  it.runIf(isRoot)("a file whose group cannot be kept is not opened to another group", () => {
+    reset();
+    chownSync(out, TEAM, TEAM);
+    const line = "frame encode frame.json --out o/frame.bin";
+    callAs(TEAM, "022", line);
+    chownSync(join(out, "frame.bin"), TEAM, TEAM + 1);
+    chmodSync(join(out, "frame.bin"), 0o440);
+    expect([callAs(TEAM, "022", line).status, modeOf("frame.bin")]).toEqual([0, 0o400]);
+  });
+
+  it.each([
+    ["run a.yaml --out o", "tables"],
+    ["sweep a.yaml --seeds 2 --out o", "charts"],
+    ["replay radio.yaml --pcap --out o", "capture"],
+  ])("`%s` refuses an unwritable %s/ before its work", (line, subfolder) => {
+    reset();
+    chmodSync(out, 0o777);
+    mkdirSync(join(out, subfolder), { mode: 0o555 });
+    const stderr = expect.stringContaining(join("o", subfolder));
+    expect(callAs(TEAM, "022", line)).toMatchObject({ status: 2, stdout: "", stderr });
+    expect(readdirSync(out)).toEqual([subfolder]);
+  });
+
+  it.runIf(existsSync("/dev/shm"))("a subfolder may be on another device, and gives its files its group", async () => {
+    reset();
+    const other = mkdtempSync("/dev/shm/resonance-test-");
+    onTestFinished(() => rmSync(other, { recursive: true }));
+    if (isRoot) chownSync(other, 0, TEAM);
+    chmodSync(other, 0o2770);
+    symlinkSync(other, join(out, "charts"));
+    for (const seed of [1, 2]) {
+      rmSync(join(out, ".resonance.json"), { force: true });
+      const { code, stderr } = await call(`run ./a.yaml --out ./o --seed ${seed}`);
+      expect(code, stderr).toBe(0);
+    }
+    expect(statSync(join(other, "map.svg")).gid).toBe(statSync(other).gid);
+    expect(modeOf("earlier-files/charts")).toBe(0o2770);
+  });
+
+  it("a link in an output's place stays, and so does its target", async () => {
+    reset();
+    await call(RUN);
+    fs.renameSync(join(out, "run/report.html"), join(out, "published.html"));
+    symlinkSync("../published.html", join(out, "run/report.html"));
+    const before = hashesIn(out);
+    expect(await call(`${RUN} --seed 2`)).toMatchObject({ code: 2, stdout: "" });
+    expect(hashesIn(out)).toEqual(before);
+  });
+
+  it("`..` after a link is refused with the real path, and nothing is created", async () => {
+    reset();
+    mkdirSync(join(out, "deep/inner"), { recursive: true });
+    symlinkSync("deep/inner", join(out, "link"));
+    const { code, stderr } = await call("run ./a.yaml --out ./o/link/../run");
+    expect([code, stderr]).toEqual([2, expect.stringContaining("deep/run")]);
+    expect([readdirSync(out), readdirSync(join(out, "deep"))]).toEqual([["deep", "link"], ["inner"]]);
+  });
 });

@@ -53,7 +53,11 @@ export async function writeFigure(
     if (format === "pdf") return await (await import("../../../reports/render/pdf.ts")).renderPdf(svg);
     return (await import("../../../reports/render/png.ts")).renderPng(svg, PNG_SCALE);
   };
-  const options = { writer, remedy: "choose a new name for your version" };
+  const options = {
+    writer,
+    remedy: "choose a new name for your version",
+    onNote: (note: string) => warnings.push(note),
+  };
   checkFiles(folder, [path], options);
   writeManaged(folder, { [path]: await content() }, options);
   return { path, warnings };

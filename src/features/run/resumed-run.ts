@@ -15,7 +15,7 @@ import { CHECKPOINT_FILE, SCENARIO_FILE } from "../../run/store/result-folder.ts
 import { sha256Hex } from "../../run/store/sha256.ts";
 import { StoreError } from "../../run/store/store-error.ts";
 import { VERSION } from "../../run/version.ts";
-import { type CodeSource, type OpenedRun, openPart, openRun } from "../simulation/index.ts";
+import { type CodeSource, type OpenedRun, openPart, openRun, openToComplete } from "../simulation/index.ts";
 
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
 
@@ -23,11 +23,12 @@ type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
  * Opens a run to resume from its checkpoint. Changed settings fork the run there.
  * @param request its file is a checkpoint, or a result folder with one
  * @param isFresh accept any version's checkpoint: the part before it need not be reproduced
+ * @param out the folder for the results
  * @throws {InputError | CheckpointError | StoreError}
  */
-export function resumeRun(request: Request, isFresh = false): ResumedRun {
+export function resumeRun(request: Request, isFresh = false, out?: string): ResumedRun {
   const { file, ...changes } = request;
-  const opened = openRun(file);
+  const opened = (out && openToComplete(file, out)) || openRun(file);
   if (opened.checkpoint === undefined) {
     const hint = "`resonance run FILE --save-at TIME --out FOLDER` makes one";
     throw new InputError(`${file} holds no checkpoint: ${hint}.`);

@@ -4,6 +4,7 @@ export {
   type OpenedRun,
   openPart,
   openRun,
+  openToComplete,
   type RunPart,
   runFileTexts,
   runInputFiles,

@@ -1,5 +1,5 @@
 /** Opens a run from a scenario file, a result folder or a checkpoint. */
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { EncodeTexts, TextNetwork } from "../../../models/encoder/text-network.ts";
 import type { OpenedFile } from "../../loader/input-files.ts";
@@ -20,7 +20,7 @@ import { InputError } from "../../run/input-error.ts";
 import type { FileTexts } from "../../run/site/file-texts.ts";
 import type { Manifest } from "../../run/store/manifest.ts";
 import { readManifest, readVerifiedFile } from "../../run/store/open-results.ts";
-import { CHECKPOINT_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
+import { CHECKPOINT_FILE, INCOMPLETE_FILE, RESOLVED_FILE } from "../../run/store/result-folder.ts";
 import { requireComplete } from "../../run/store/store-error.ts";
 import { upgradeScenario } from "../../run/store/upgrade-scenario.ts";
 
@@ -70,8 +70,21 @@ export function openRun(path: string, set: readonly string[] = []): OpenedRun {
   }
   const request = { file: path, set, seed: undefined };
   if (entry.isDirectory()) return { invocation: plainInvocation(request), ...openFolder(path, set) };
-  if (path.endsWith(".json")) return { invocation: plainInvocation(request), ...openCheckpoint(path, set) };
-  return scenarioRun(request);
+  if (!path.endsWith(".json")) return scenarioRun(request);
+  requireComplete(dirname(path));
+  return { invocation: plainInvocation(request), ...openCheckpoint(path, set) };
+}
+
+/**
+ * Opens a run from the checkpoint of the incomplete folder that it is to complete. That is safe, since a checkpoint verifies its inputs.
+ * @param path the folder, or its checkpoint
+ * @returns `undefined` if `out` is another folder, or a complete one
+ */
+export function openToComplete(path: string, out: string): OpenedRun | undefined {
+  const file = path.endsWith(".json") ? path : join(path, CHECKPOINT_FILE);
+  if (![file, join(out, INCOMPLETE_FILE)].every(existsSync) || realpathSync(dirname(file)) !== realpathSync(out))
+    return undefined;
+  return { invocation: plainInvocation({ file: path, set: [], seed: undefined }), ...openCheckpoint(file, []) };
 }
 
 /** The version that stored a run; `undefined` for a scenario file. */
@@ -132,7 +145,6 @@ function openFolder(folder: string, set: readonly string[]): StoredParts {
 }
 
 function openCheckpoint(file: string, set: readonly string[]): StoredParts {
-  requireComplete(dirname(file));
   let text: string;
   try {
     text = readFileSync(file, "utf8");

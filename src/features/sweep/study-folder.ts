@@ -1,4 +1,5 @@
 /** Checks and opens a sweep's folder, and removes what it shows of earlier results. The results themselves stay, so their command restores it. */
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   checkFiles,
@@ -8,6 +9,7 @@ import {
   writeManaged,
 } from "../../platform/node/output/managed-files.ts";
 import { isSystemError, toWriteError } from "../../platform/node/output/write-errors.ts";
+import { tryRead } from "../../platform/node/try-read.ts";
 import { isPageFile, REPORT_FILE } from "../../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES, TUNED_FILE } from "../../study/store/study-files.ts";
@@ -49,7 +51,10 @@ export function openStudyStore(folder: string, input?: string): Promise<SweepSto
   checkFiles(folder, [SCENARIO_FILE], { input });
   // With results but no ledger, the folder would look like an earlier release's.
   writeManaged(folder, {}, { input });
-  return SweepStore.open(join(folder, RESULTS_FILE));
+  const file = join(folder, RESULTS_FILE);
+  // SQLite would create it without the group's permission to write, whatever the umask.
+  tryRead(() => writeFileSync(file, "", { flag: "wx" }));
+  return SweepStore.open(file);
 }
 
 /**
@@ -74,6 +79,7 @@ export function removeOutdated(
   const { removed, changed } = removeManaged(folder, (path) => kinds.some((kind) => IS_OUTPUT[kind](path)), {
     input,
     onNote,
+    isTemporary: true,
   });
   const named = removed.filter((path) => !IS_OUTPUT.page(path));
   if (named.length > 0) onNote?.(`Removed from ${folder} as out of date: ${named.join(", ")}.`);

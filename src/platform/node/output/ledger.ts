@@ -8,7 +8,8 @@ import { restoreContent } from "../../../run/store/line-ends.ts";
 import { renamePath } from "../fs-helpers.ts";
 import { hashFile } from "../text-file.ts";
 import { tryRead } from "../try-read.ts";
-import { adoptPermissions, openStaging, stageFiles } from "./staging.ts";
+import { adoptPermissions } from "./permissions.ts";
+import { openStaging, stageFiles } from "./staging.ts";
 
 export const LEDGER_FILE = ".resonance.json";
 const ABOUT = "Files written here by resonance-sim, with their SHA-256 hashes. It never overwrites other files.";
@@ -29,9 +30,10 @@ const MAX_EDITED_BYTES = 2 ** 28;
 export function judgeFile(folder: string, path: string, ledger: FileHashes): FileState {
   const file = join(folder, path);
   if (path === LEDGER_FILE) return "foreign";
-  if (lstatSync(file, { throwIfNoEntry: false }) === undefined) return "absent";
-  const stats = statSync(file, { throwIfNoEntry: false });
-  if (!stats?.isFile() || !Object.hasOwn(ledger, path)) return "foreign";
+  const stats = lstatSync(file, { throwIfNoEntry: false });
+  if (stats === undefined) return "absent";
+  // No command writes a link, so one is the user's, whatever it points to.
+  if (!stats.isFile() || !Object.hasOwn(ledger, path)) return "foreign";
   const accepted = ledger[path];
   if (accepted.length === 0) return "unverified";
   if (accepted.includes(hashFile(file))) return "unchanged";
@@ -54,8 +56,11 @@ export function writeLedger(folder: string, writer: Writer, files: FileHashes): 
   try {
     using staging = openStaging(folder);
     stageFiles(staging, { [LEDGER_FILE]: `${JSON.stringify(ledger, undefined, 2)}\n` });
-    adoptPermissions(staging, LEDGER_FILE);
-    renamePath(join(staging.temporary, LEDGER_FILE), join(folder, LEDGER_FILE));
+    const [staged, file] = [staging.temporary, folder].map((parent) => join(parent, LEDGER_FILE));
+    // Not `moveIntoPlace`, since others must be able to read the ledger at every moment.
+    const earlier = statSync(file, { throwIfNoEntry: false });
+    if (earlier?.isFile()) adoptPermissions(staged, earlier);
+    renamePath(staged, file);
   } catch (error) {
     // In a shared folder such as /tmp, the ledger can be another user's. The files then stay unrecorded, which is safe.
     if ((error as NodeJS.ErrnoException).code !== "EPERM") throw error;

@@ -1,24 +1,22 @@
 /** Writes and removes a command's files in a folder that may also hold the user's, such as `--out .`. The ledger decides which it may. */
 
-import {
-  accessSync,
-  constants,
-  cpSync,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  realpathSync,
-  rmSync,
-  statSync,
-} from "node:fs";
-import { basename, dirname, extname, join } from "node:path";
+import { accessSync, constants, cpSync, existsSync, lstatSync, realpathSync, rmSync, statSync } from "node:fs";
+import { basename, dirname, extname, join, resolve } from "node:path";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { type FolderFiles, isInputCopy } from "../../../run/store/result-folder.ts";
-import { makeFolder, renamePath } from "../fs-helpers.ts";
+import { renamePath } from "../fs-helpers.ts";
 import { systemReason } from "../system-reason.ts";
 import { hashFile } from "../text-file.ts";
+import { tryRead } from "../try-read.ts";
 import { type FileHashes, judgeFile, readLedger, type Writer, writeLedger } from "./ledger.ts";
-import { adoptPermissions, listFiles, openStaging, type Staging, stageFiles } from "./staging.ts";
+import {
+  copyIntoPlace,
+  copyWithPermissions,
+  makeSubfolder,
+  moveIntoPlace,
+  removeKeepingPermissions,
+} from "./permissions.ts";
+import { listFiles, openStaging, type Staging, stageFiles } from "./staging.ts";
 import { deriveLedger } from "./unrecorded-files.ts";
 import { FolderError } from "./write-errors.ts";
 
@@ -34,6 +32,10 @@ export interface OutputOptions {
   readonly input?: string | undefined;
   /** Recognises an earlier output that the ledger lacks. By default, such a file is the user's. */
   readonly isEarlierOutput?: (file: string) => boolean;
+  /** The path that is replaced after all others. */
+  readonly last?: string;
+  /** Whether removed files are to be written again, and then get their permissions back. */
+  readonly isTemporary?: boolean;
   /** What the user can do about a file in the way, besides moving it. */
   readonly remedy?: string;
   readonly onNote?: ((sentence: string) => void) | undefined;
@@ -61,6 +63,7 @@ export function openLedger(folder: string, options: OutputOptions = {}, paths: r
  */
 export function checkFiles(folder: string, paths: readonly string[], options: OutputOptions = {}): void {
   const { remedy = "name another folder with --out" } = options;
+  requirePlainPath(folder);
   const targets = [...new Set(paths)].filter((path) => !isInput(folder, path, options.input));
   const parents = [...new Set(targets.map(dirname))];
   const notFolders = parents.filter((path) => isFolder(join(folder, path)) === false);
@@ -75,6 +78,29 @@ export function checkFiles(folder: string, paths: readonly string[], options: Ou
   let existing = folder;
   while (!existsSync(existing) && existing !== dirname(existing)) existing = dirname(existing);
   accessSync(existing, constants.W_OK);
+  checkSubfolders(folder, parents);
+}
+
+/** @throws {FolderError} if one of these subfolders exists, and is not writable */
+export function checkSubfolders(folder: string, paths: readonly string[]): void {
+  for (const subfolder of paths.map((path) => join(folder, path)).filter(isFolder)) {
+    try {
+      accessSync(subfolder, constants.W_OK | constants.X_OK);
+    } catch (cause) {
+      throw new FolderError(`${subfolder} could not be used: ${systemReason(cause)}.`, { cause });
+    }
+  }
+}
+
+/** After a link, `..` means one folder to the system and another to Node's path functions. */
+function requirePlainPath(folder: string): void {
+  const [above] = /^.*[\\/]\.\.(?=[\\/]|$)/.exec(folder) ?? [];
+  if (above === undefined) return;
+  const [real, assumed] = [above, resolve(above)].map((path) => tryRead(() => realpathSync.native(path)));
+  if (real !== undefined && real !== assumed)
+    throw new FolderError(
+      `${folder} has ".." after a symbolic link. Write it as ${join(real, folder.slice(above.length))}.`,
+    );
 }
 
 /** Names the files that are in the way, and why they are. */
@@ -114,25 +140,25 @@ export function placeFiles(staging: Staging, options: OutputOptions = {}): void 
 
 function replaceOwnFiles(staging: Staging, options: OutputOptions): void {
   const { folder, temporary } = staging;
-  const { writer = "sweep", onNote } = options;
+  const { writer = "sweep", last, onNote } = options;
   const paths = listFiles(temporary);
   const hashes = Object.fromEntries(paths.map((path) => [path, [hashFile(join(temporary, path))]]));
   const ledger = openLedger(folder, options, paths);
   const { foreign = [], unverified = [] } = Object.groupBy(paths, (path) => judgeFile(folder, path, ledger));
   if (foreign.length > 0) throw new FolderError(describeObstacle(folder, foreign, ledger));
-  for (const path of paths) {
-    makeFolder(dirname(join(folder, path)));
-    adoptPermissions(staging, path);
-  }
+  // A new subfolder inherits from the folder what a staged one does.
+  const copied = new Set(paths.filter((path) => path.includes("/") && isFolder(join(folder, path.split("/")[0]))));
+  for (const path of paths) makeSubfolder(folder, dirname(path));
   const isWorthKeeping = (path: string): boolean =>
     statSync(join(folder, path)).size > 0 && hashFile(join(folder, path)) !== hashes[path][0];
   keepEarlier(folder, unverified.filter(isWorthKeeping), onNote);
   // Both contents are accepted meanwhile, so that the ledger stays valid if the process dies.
   const earlier = (path: string): readonly string[] =>
-    unverified.includes(path) && existsSync(join(folder, path)) ? [hashFile(join(folder, path))] : (ledger[path] ?? []);
+    unverified.includes(path) ? [hashFile(join(folder, path))] : (ledger[path] ?? []);
   const both = paths.map((path) => [path, [...new Set([...earlier(path), ...hashes[path]])]]);
   writeLedger(folder, writer, { ...ledger, ...Object.fromEntries(both) });
-  for (const path of paths) renamePath(join(temporary, path), join(folder, path));
+  for (const path of paths.toSorted((a, b) => +(a === last) - +(b === last)))
+    (copied.has(path) ? copyIntoPlace : moveIntoPlace)(join(temporary, path), join(folder, path));
   // Another process may have added its files meanwhile.
   const present = Object.entries(readLedger(folder, writer) ?? {}).filter(([path]) => existsSync(join(folder, path)));
   writeLedger(folder, writer, { ...Object.fromEntries(present), ...hashes });
@@ -159,15 +185,15 @@ export function keepOnFailure({ folder, temporary }: Staging, step: () => void):
   }
 }
 
-/** Moves earlier outputs whose content was not recorded out of the way. */
+/** Copies earlier outputs whose content was not recorded, before they are replaced or removed. */
 function keepEarlier(folder: string, paths: readonly string[], onNote: OutputOptions["onNote"]): void {
   if (paths.length === 0) return;
   const kept = join(folder, EARLIER_FOLDER);
-  // The files may come from a private subfolder.
-  mkdirSync(kept, { recursive: true, mode: 0o700 });
+  makeSubfolder(folder, EARLIER_FOLDER);
   for (const path of paths) {
-    makeFolder(dirname(join(kept, path)));
-    renamePath(join(folder, path), unusedPath(join(kept, path)));
+    // The file may come from a private subfolder, or from another device.
+    makeSubfolder(kept, dirname(path), folder);
+    copyWithPermissions(join(folder, path), unusedPath(join(kept, path)));
   }
   onNote?.(
     `Moved to ${kept}, since no record shows whether you changed them: ${shortList(paths, 3)}. If you did not, you can delete that folder.`,
@@ -221,8 +247,10 @@ export function removeManaged(
     unverified = [],
     foreign = [],
   } = Object.groupBy(paths, (path) => judgeFile(folder, path, ledger));
-  for (const path of unchanged) rmSync(join(folder, path), { force: true });
   keepEarlier(folder, unverified, onNote);
+  for (const file of [...unchanged, ...unverified].map((path) => join(folder, path)))
+    if (options.isTemporary) removeKeepingPermissions(file);
+    else rmSync(file, { force: true });
   if (paths.length > 0)
     writeLedger(folder, writer, Object.fromEntries(Object.entries(ledger).filter(([path]) => !paths.includes(path))));
   return { removed: unchanged, changed: foreign };

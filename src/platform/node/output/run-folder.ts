@@ -1,9 +1,10 @@
 /** Writes a run's results and captures into a folder. While the folder has files of two runs, a marker file keeps it from being opened. */
 import { existsSync, rmdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { isDesktopFile } from "../../../bundle/bundled.mjs";
 import {
   CAPTURE_FOLDER,
+  CHECKPOINT_FILE,
   type FolderFiles,
   INCOMPLETE_FILE,
   RUN_FILES,
@@ -15,8 +16,10 @@ import { systemReason } from "../system-reason.ts";
 import { tryRead } from "../try-read.ts";
 import {
   checkFiles,
+  checkSubfolders,
   keepOnFailure,
   type OutputOptions,
+  openLedger,
   placeFiles,
   removeManaged,
   writeManaged,
@@ -43,24 +46,30 @@ export function reserveFolder(folder: string): Staging {
  */
 export function publishRun(staging: Staging, files: FolderFiles, onNote?: OutputOptions["onNote"]): void {
   const { folder, temporary } = staging;
-  const options = { ...RUN, onNote };
+  // The checkpoint may be what the run resumed from, so it stays for as long as the run may have to be repeated.
+  const options = { ...RUN, last: CHECKPOINT_FILE, onNote };
   explainFailure(`Results could not be written to ${folder}`, () => {
     stageFiles(staging, files);
     const paths = new Set([...listFiles(temporary), INCOMPLETE_FILE]);
+    const isOutdated = (path: string): boolean => !paths.has(path);
     keepOnFailure(staging, () => {
       checkRunFiles(folder);
       writeManaged(folder, { [INCOMPLETE_FILE]: INCOMPLETE_TEXT }, options);
-      const { changed } = removeManaged(folder, (path) => !paths.has(path), options);
+      const { changed } = removeManaged(folder, (path) => isOutdated(path) && path !== CHECKPOINT_FILE, options);
       if (changed.length > 0) onNote?.(`Out of date, but kept in ${folder} with your changes: ${changed.join(", ")}.`);
     });
     placeFiles(staging, options);
     removeManaged(folder, (path) => path === INCOMPLETE_FILE, options);
+    removeManaged(folder, (path) => isOutdated(path) && path === CHECKPOINT_FILE, options);
   });
 }
 
 /** Like {@link reserveFolder}, for the captures that a replay adds to a folder. */
 export function reserveCaptures(folder: string): Staging {
-  return reserve(folder, () => checkFiles(folder, listSubfolder(folder, CAPTURE_FOLDER), RUN));
+  return reserve(folder, () => {
+    checkFiles(folder, listSubfolder(folder, CAPTURE_FOLDER), RUN);
+    checkSubfolders(folder, [CAPTURE_FOLDER]);
+  });
 }
 
 /**
@@ -94,6 +103,7 @@ function reserve(folder: string, check: () => void): Staging {
 function checkRunFiles(folder: string): void {
   const inner = RUN_SUBFOLDERS.flatMap((name) => listSubfolder(folder, name));
   checkFiles(folder, [...RUN_FILES, SWEEP_RESULTS_FILE, ...inner], RUN);
+  checkSubfolders(folder, [...RUN_SUBFOLDERS, ...Object.keys(openLedger(folder, RUN)).map(dirname)]);
 }
 
 /** The paths of a subfolder's files, except those of Finder and Explorer. A file in the subfolder's place is listed itself. */

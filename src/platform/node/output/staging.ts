@@ -2,7 +2,7 @@
  * Output is prepared in a hidden staging folder inside its target folder, and then moved into place file by file. Only its owner can
  * enter a staging folder. The name identifies the process, so that a later command can remove that of a killed one.
  */
-import { chmodSync, chownSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import type { FolderFiles } from "../../../run/store/result-folder.ts";
@@ -52,20 +52,10 @@ export function stageFiles({ temporary }: Staging, files: FolderFiles): void {
   }
 }
 
-/** Gives a staged file the permissions of the file that it will replace, if there is one. */
-export function adoptPermissions({ folder, temporary }: Staging, path: string): void {
-  const replaced = statSync(join(folder, path), { throwIfNoEntry: false });
-  if (!replaced?.isFile()) return;
-  const staged = join(temporary, path);
-  // Only root can keep the owner, and only a member the group. Some file systems, such as FAT, have no permissions to keep.
-  tryRead(() => chownSync(staged, -1, replaced.gid));
-  tryRead(() => chownSync(staged, replaced.uid, -1));
-  tryRead(() => chmodSync(staged, replaced.mode));
-}
-
-/** The relative paths of all files below a folder, or below its subfolder `prefix`, which ends in a slash. */
+/** The relative paths of all files below a folder, or below its subfolder `prefix`, which ends in a slash. Staging folders are left out. */
 export function listFiles(folder: string, prefix = ""): readonly string[] {
-  return readdirSync(join(folder, prefix), { withFileTypes: true }).flatMap((entry) =>
-    entry.isDirectory() ? listFiles(folder, `${prefix}${entry.name}/`) : [prefix + entry.name],
-  );
+  return readdirSync(join(folder, prefix), { withFileTypes: true }).flatMap((entry) => {
+    if (!entry.isDirectory()) return prefix + entry.name;
+    return STAGING_NAME.test(entry.name) ? [] : listFiles(folder, `${prefix}${entry.name}/`);
+  });
 }

@@ -3,6 +3,7 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHART_IDS } from "../../../../reports/charts/chart.ts";
+import { METRICS } from "../../../run/metrics/catalogue.ts";
 import {
   CAPTURE_FOLDER,
   CAPTURE_INDEX_FILE,
@@ -31,7 +32,7 @@ function deriveForRun(folder: string): FileHashes {
   if (manifest?.kind !== "run") return {};
   const charts = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
   return {
-    ...withoutHashes(folder, [MANIFEST_FILE, REPORT_FILE, LOG_FILE, ...charts]),
+    ...withoutHashes(folder, [MANIFEST_FILE, REPORT_FILE, LOG_FILE, ...charts, ...listFigures(folder)]),
     ...Object.fromEntries(Object.entries(manifest.contents ?? {}).map(([path, hash]) => [path, [String(hash)]])),
     ...readLedger(folder, "sweep"),
   };
@@ -56,7 +57,21 @@ function deriveForSweep(folder: string): FileHashes {
   const hasResults = [".", "first-look"].some((inner) => isStoreFile(join(folder, inner, RESULTS_FILE)));
   if (!hasResults) return {};
   const charts = globSync(`${CHARTS_FOLDER}/*.{svg,png}`, { cwd: folder }).map(withSlashes);
-  return withoutHashes(folder, [...STUDY_FILES, ...FURTHER_STUDY_FILES, ...charts]);
+  return withoutHashes(folder, [...STUDY_FILES, ...FURTHER_STUDY_FILES, ...charts, ...listFigures(folder)]);
+}
+
+/** The figures that are named after a chart of the page or after a metric. A user's own `figures/` has others, which must stay. */
+function listFigures(folder: string): readonly string[] {
+  const isChart = (name: string): boolean =>
+    [name, `example-${name}`].some((id) => existsSync(join(folder, chartFile(id, "svg"))));
+  const isPlot = (name: string): boolean =>
+    Object.hasOwn(METRICS, name.split(/[-.]/)[0]) || /^(alive|results)-by-/.test(name);
+  return globSync("figures/*", { cwd: folder })
+    .map(withSlashes)
+    .filter((path) => {
+      const name = /^figures\/(.+)\.(svg|png|pdf|vl\.json)$/.exec(path)?.[1];
+      return name !== undefined && (isChart(name) || isPlot(name));
+    });
 }
 
 function withoutHashes(folder: string, paths: readonly string[]): FileHashes {

@@ -35,9 +35,9 @@ beforeAll(async () => {
   }
 });
 
-function publish(folder) {
+function publish(folder, run = runs.new) {
   using staging = reserveFolder(folder);
-  const files = Object.entries(runs.new).map(([path, text]) => [path, Buffer.from(text, "latin1")]);
+  const files = Object.entries(run).map(([path, text]) => [path, Buffer.from(text, "latin1")]);
   publishRun(staging, Object.fromEntries(files));
 }
 
@@ -101,11 +101,38 @@ describe.skipIf(process.platform === "win32")("a run that is killed while it wri
     expect([...states]).toEqual(expected);
   });
 
+  it("over the checkpoint that it resumed can be repeated", async () => {
+    const resume = (name) => calledIn(base, "resume", `./${name}`, "--out", `./${name}`);
+    const resultOf = (name) => readFileSync(join(base, name, "result.json"), "utf8");
+    for (const name of ["whole", "resumed"]) cpSync(join(base, "new"), join(base, name), { recursive: true });
+    expect((await resume("whole")).code).toBe(0);
+    const folder = join(base, "resumed");
+    const killed = new Map();
+    const examine = () => {
+      const state = JSON.stringify(readRun(folder));
+      if (!existsSync(join(folder, MARKER)) || killed.has(state)) return;
+      killed.set(state, `killed-${killed.size}`);
+      cpSync(folder, join(base, killed.get(state)), { recursive: true });
+    };
+    beforeEachChange(() => publish(folder, readRun(join(base, "whole"))), examine);
+    expect(killed.size).toBeGreaterThan(1);
+    for (const name of killed.values()) {
+      const { code, stderr } = await resume(name);
+      expect([code, resultOf(name)], stderr).toEqual([0, resultOf("whole")]);
+      expect(Object.keys(readRun(join(base, name)))).toEqual(Object.keys(readRun(join(base, "whole"))));
+    }
+  });
+
   it("leaves a folder that no command opens", async () => {
     cpSync(join(base, "new"), join(base, "marked"), { recursive: true });
     writeFileSync(join(base, "marked", MARKER), "");
     const lines = ["report", "replay", "resume", "explain"].map((command) => `${command} ./marked`);
-    for (const line of [...lines, "resume ./marked/checkpoint.json", "run ./marked/resolved.yaml"])
+    for (const line of [
+      ...lines,
+      "resume ./marked/checkpoint.json",
+      "resume ./marked --out ./other",
+      "run ./marked/resolved.yaml",
+    ])
       expect(await calledIn(base, ...line.split(" ")), line).toMatchObject({
         code: 2,
         stderr: expect.stringContaining(MARKER),

@@ -1,6 +1,17 @@
 // Managed files are those that the program wrote and may replace. `checkFiles` checks their names before the work begins, and throws if
 // one is the user's; `writeManaged` writes them.
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -74,6 +85,21 @@ describe("managed files in a shared folder", () => {
     expect(read("scenario.yaml")).toBe("1, and my remarks");
     expect(read("report.html")).toBe("3");
   });
+
+  it.skipIf(process.platform === "win32")(
+    "keep their inode, and so any access control list, unless a backup shares it",
+    () => {
+      const file = join(base, "data/a.csv");
+      writeManaged(base, { "data/a.csv": "first" });
+      chmodSync(file, 0o640);
+      const { ino, mode } = statSync(file);
+      writeManaged(base, { "data/a.csv": "2" });
+      expect([statSync(file), read("data/a.csv")]).toMatchObject([{ ino, mode }, "2"]);
+      linkSync(file, join(base, "backup.csv"));
+      writeManaged(base, { "data/a.csv": "3" });
+      expect([statSync(file).mode, read("data/a.csv"), read("backup.csv")]).toEqual([mode, "3", "2"]);
+    },
+  );
 
   it("never include or overwrite the input file", () => {
     write("scenario.yaml", "mine");

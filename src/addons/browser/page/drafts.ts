@@ -1,5 +1,5 @@
 /** The texts that the user has typed into a page's editor, and into the form about a log. They last as long as the browser's tab. */
-import type { UploadedText } from "./messages.ts";
+import type { ControlChange, UploadedText } from "./messages.ts";
 
 /** What a text started from. */
 export interface DraftSource {
@@ -10,11 +10,21 @@ export interface DraftSource {
   readonly pageFiles?: readonly string[];
 }
 
+/** A typed text, and the changes of the controls that it has yet to get. */
+export interface Edits {
+  readonly typed: string;
+  readonly unmerged: readonly ControlChange[];
+}
+
 export interface Draft {
   /** The text that was simulated last, unless that is the source's own. */
   readonly simulated?: string | undefined;
   /** What has been typed since. */
   readonly typed?: string | undefined;
+  /** The changes of the controls that the later of these texts has yet to get. */
+  readonly unmerged?: readonly ControlChange[];
+  /** The latest comes last. */
+  readonly discarded?: readonly Edits[];
 }
 
 type StoredDraft = DraftSource & Draft;
@@ -43,8 +53,9 @@ export function readDraft(source: DraftSource): Draft {
 
 /** Changes those texts of a draft that are given. */
 export function writeDraft(source: DraftSource, changes: Draft): void {
-  const { simulated, typed } = { ...readDraft(source), ...changes };
-  const kept = (typed ?? simulated) === undefined ? [] : [{ ...source, simulated, typed }];
+  const { simulated, typed, unmerged = [], discarded = [] } = { ...readDraft(source), ...changes };
+  const isEmpty = (typed ?? simulated) === undefined && discarded.length === 0;
+  const kept = isEmpty ? [] : [{ ...source, simulated, typed, unmerged, discarded }];
   drafts = [...drafts.filter((draft) => !isOf(source, draft)), ...kept];
   tryStorage((storage) => storage.setItem(KEY, JSON.stringify(drafts)));
 }

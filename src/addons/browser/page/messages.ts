@@ -43,13 +43,18 @@ export interface RunSpec {
   readonly unlike?: string;
 }
 
+/** A change of the controls, as a scenario's overrides before and after it. */
+export type ControlChange = { readonly [when in "before" | "after"]: Pick<RunSpec, "scenario" | "set"> };
+
 /** A typed text with the changes of the controls. */
 export interface MergedText {
   readonly scenario: string;
   /** The paths of the settings that it has from the controls. */
   readonly taken: readonly string[];
-  /** The paths of those that the controls changed too, but whose typed values stay. */
+  /** The paths of those that the controls changed, but that conflict with the text. */
   readonly dropped: readonly string[];
+  /** If not, nothing was merged. */
+  readonly isParsed: boolean;
 }
 
 export interface AdviceRequest {
@@ -65,8 +70,8 @@ export type EngineRequest = { readonly id: number } & (
   | { readonly kind: "settings"; readonly asked: RunSpec }
   /** Writes the overrides into the scenario's text. */
   | { readonly kind: "text"; readonly asked: RunSpec }
-  /** Writes into a typed text what the controls have changed between `base` and `asked`. */
-  | { readonly kind: "merge"; readonly text: string; readonly base: RunSpec; readonly asked: RunSpec }
+  /** Writes changes of the controls into a typed text. */
+  | { readonly kind: "merge"; readonly asked: RunSpec; readonly changes: readonly ControlChange[] }
   /** Runs every protocol on one seed. */
   | { readonly kind: "run"; readonly asked: RunSpec }
   /** Runs one protocol on one seed, with animation data. */

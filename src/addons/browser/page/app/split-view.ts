@@ -3,6 +3,7 @@
 import { type AnimationHandle, mountAnimation } from "../animation/mount-animation.ts";
 import { type Editing, EditPanel } from "../ask/edit-panel.ts";
 import { mountWhatIfPanel, type WhatIfPanel } from "../ask/what-if-panel.ts";
+import { haveSameOverrides } from "../ask/what-if-state.ts";
 import { addStyleSheet, button, make } from "../dom.ts";
 import type { Engine, RunSpec, Scene } from "../messages.ts";
 
@@ -67,6 +68,7 @@ export class SplitView {
     this.#editor = new EditPanel(engine, spec, editing, {
       currentSpec: () => this.#whatIf?.currentSpec() ?? this.#currentSpec,
       restart: (edited) => this.#restart(edited),
+      reveal: () => this.#scrollTo("ask"),
     });
     this.defaultSpec = spec;
     this.#baseSpec = spec;
@@ -111,10 +113,8 @@ export class SplitView {
 
   /** Opens a pane without scrolling. The what-if panel always opens with the animation. */
   open(pane: PaneId): void {
-    if (this.#animation === undefined && this.#whatIf === undefined) {
-      this.#baseSpec = this.defaultSpec;
-      this.#currentSpec = this.defaultSpec;
-    }
+    const isIdle = this.#animation === undefined && this.#whatIf === undefined;
+    if (isIdle && haveSameOverrides(this.#baseSpec, this.#currentSpec)) this.#startFrom(this.defaultSpec);
     if (pane === "watch") this.#openAnimation();
     if (pane === "edit") this.#panes.edit.section.hidden = false;
     else this.#openWhatIf();
@@ -133,8 +133,7 @@ export class SplitView {
     this.#closeWhatIf();
     // The panel keeps the scenario's own seeds, which are those of the page's table.
     const { seed: _, ...settings } = scene.asked;
-    this.#baseSpec = settings;
-    this.#currentSpec = settings;
+    this.#startFrom(settings);
     this.#showScene(scene);
     this.#openWhatIf();
     this.#updateEditor();
@@ -146,6 +145,11 @@ export class SplitView {
     this.#animation?.();
     this.#whatIf?.();
     this.#container.replaceChildren();
+  }
+
+  #startFrom(spec: RunSpec): void {
+    this.#baseSpec = spec;
+    this.#currentSpec = spec;
   }
 
   #showScene(scene: Scene): void {
@@ -167,7 +171,7 @@ export class SplitView {
   }
 
   #openWhatIf(): WhatIfPanel {
-    this.#whatIf ??= mountWhatIfPanel(this.#panes.ask.place, this.#engine, this.#baseSpec, {
+    this.#whatIf ??= mountWhatIfPanel(this.#panes.ask.place, this.#engine, this.#currentSpec, {
       onSpec: (spec) => this.#setSpec(spec),
       onScene: (scene) => this.#showScene(scene),
     });
@@ -182,8 +186,8 @@ export class SplitView {
     this.#animation = undefined;
     this.#closeWhatIf();
     this.defaultSpec = spec;
+    this.#startFrom(spec);
     this.open(isAnimated ? "watch" : "ask");
-    this.#scrollTo("ask");
   }
 
   #closeWhatIf(): void {
@@ -197,9 +201,10 @@ export class SplitView {
       this.#animation?.();
       this.#animation = undefined;
     } else {
+      // The changes stay for the next opening. The last one may not have been reported yet.
+      const spec = this.#whatIf?.currentSpec() ?? this.#currentSpec;
       this.#closeWhatIf();
-      // Undo the changes, which are no longer displayed.
-      if (this.#currentSpec !== this.#baseSpec) this.#setSpec(this.#baseSpec);
+      if (!haveSameOverrides(spec, this.#currentSpec)) this.#setSpec(spec);
     }
     this.#arrange();
     if (this.#opener instanceof HTMLElement) this.#opener.focus();
@@ -224,7 +229,7 @@ export class SplitView {
   }
 
   #updateEditor(): void {
-    if (!this.#panes.edit.section.hidden || this.#editor.hasSimulated) void this.#editor.show(this.#currentSpec);
+    if (!this.#panes.edit.section.hidden || this.#editor.hasDraft) void this.#editor.show(this.#currentSpec);
   }
 }
 

@@ -14,6 +14,7 @@ import {
   baselineState,
   countSeeds,
   describeOrigin,
+  haveSameOverrides,
   listChanges,
   type NodePosition,
   restoreState,
@@ -74,7 +75,7 @@ export function mountWhatIfPanel(
     const restored = restoreState(baseline, initialSpec);
     panel = startPanel(container, baseline, restored, scheduler, listeners);
     // A link may lack the settings that its changes inherit from the baseline, and then runs again with them.
-    if (`${toRunSpec(restored).set ?? []}` !== `${initialSpec.set ?? []}`) panel.change((state) => state);
+    if (!haveSameOverrides(toRunSpec(restored), initialSpec)) panel.change((state) => state);
     for (const change of pendingUpdates.splice(0)) panel.change(change);
   });
   // Start simulating without waiting for the settings.

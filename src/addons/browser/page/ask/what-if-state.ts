@@ -33,6 +33,10 @@ export function baselineSpec({ moved = 0, ...spec }: RunSpec): RunSpec {
   return moved === 0 ? spec : { ...spec, set: spec.set!.slice(0, -moved) };
 }
 
+export function haveSameOverrides(a: RunSpec, b: RunSpec): boolean {
+  return `${a.set ?? []}` === `${b.set ?? []}`;
+}
+
 /**
  * Rebuilds the state from a spec's what-if overrides.
  * @param baseline the state without changes

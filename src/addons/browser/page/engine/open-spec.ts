@@ -10,12 +10,14 @@ import { toFileContent } from "../../../../platform/node/file-text.ts";
 import { completedLines, completeRefusal } from "../../../../platform/node/refusal.ts";
 import {
   type OpenedScenario,
+  type OpenResult,
   openLoaded,
   problemLines,
   readContent,
   setupProblem,
 } from "../../../../platform/node/scenario-file.ts";
 import { SetupError } from "../../../../run/base/setup-error.ts";
+import { build } from "../../../../run/setup/build.ts";
 import type { ScenarioProblem } from "../../../../scenario/problem.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
@@ -33,14 +35,34 @@ export interface OpenedSpec {
  * @throws {Refusal} with all errors
  */
 export function openRunSpec(spec: RunSpec): OpenedSpec {
+  const { opened, request, read } = tryOpen(spec);
+  if (opened.ok) return { opened, request };
+  const { problems, completed } = completeRefusal({ ...request, text: spec.scenario }, opened.problems, "run", read);
+  throw refuseProblems(problems, completed);
+}
+
+function tryOpen(spec: RunSpec): {
+  readonly opened: OpenResult;
+  readonly request: FileRequest;
+  readonly read: ReadFile;
+} {
   const request = toScenarioRequest(spec);
   const { file, set, seed } = request;
   const read = rememberFiles(createFileReader(spec.files));
   const loaded = parseScenario(spec.scenario, { file, set, read, ...(seed !== undefined && { seed }) });
-  const opened = openLoaded(loaded, request, read);
-  if (opened.ok) return { opened, request };
-  const { problems, completed } = completeRefusal({ ...request, text: spec.scenario }, opened.problems, "run", read);
-  throw refuseProblems(problems, completed);
+  return { opened: openLoaded(loaded, request, read), request, read };
+}
+
+/** The paths of the settings that keep a spec from being simulated. */
+export function listFaultySettings(spec: RunSpec): ReadonlySet<string> {
+  const { opened, request } = tryOpen(spec);
+  if (!opened.ok) return new Set(opened.problems.map(({ path }) => path));
+  try {
+    if ((opened.scenario.settings.nodes.count ?? 0) <= MAX_NODES) build(opened.scenario, opened.text);
+    return new Set();
+  } catch (error) {
+    return new Set([setupProblem(request, opened.scenario, error).path]);
+  }
 }
 
 /** Like {@link openRunSpec}, but also rejects scenarios too large for a page. */

@@ -57,7 +57,7 @@ function* dispatch(task: SimulationRequest, onProgress: OnProgress): Generator<R
     return;
   }
   if (task.kind === "merge") {
-    yield { kind: "merged", ...mergeControls(task.text, task.base, task.asked) };
+    yield { kind: "merged", ...mergeControls(task.asked, task.changes) };
     return;
   }
   const spec = openToSimulate(task.asked);

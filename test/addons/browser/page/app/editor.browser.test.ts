@@ -169,6 +169,84 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
     expect((await simulateWith(SITE.replace("count: 2", "count: 7"), "Home")).nodes.count).toBe(7);
   });
 
+  /** Opens the editor and the controls on SITE. */
+  async function openSite() {
+    const { page, editor } = await open();
+    await press(page, "Write a scenario");
+    await expectText(page, expect.stringContaining("title"));
+    await editor.fill(SITE);
+    await press(page, "Simulate this text");
+    const slider = page.getByRole("slider", { name: "number of sensors" });
+    await slider.waitFor();
+    return { page, editor, slider };
+  }
+  const readSettings = async (page: Page) => parse(await page.locator(".editor textarea:visible").inputValue());
+
+  it("keeps the controls' changes while “What if?” is closed", async () => {
+    const { page } = await open();
+    await page.setInputFiles("#log-file", write("closed.yaml", SITE));
+    const slider = page.getByRole("slider", { name: "number of sensors" });
+    await slider.press("ArrowRight");
+    const step = await slider.inputValue();
+    await press(page, "Close “What if?”");
+    await press(page, "Close “The network at work”");
+    await press(page, "Edit the scenario");
+    await expectText(page, expect.stringMatching(/count: (?!2,)/));
+    await press(page, "Ask “what if?”");
+    expect(await slider.inputValue()).toBe(step);
+    await press(page, "Undo all changes");
+    await expectText(page, SITE);
+  });
+
+  it.for(["", "["])("keeps a control's change and a text that ends in %j through a reload", async (end) => {
+    const { page, editor, slider } = await openSite();
+    const typed = SITE.replace("10 min", "11 min");
+    await editor.fill(typed + end);
+    await slider.press("ArrowRight");
+    await page.waitForFunction(() => Object.values(sessionStorage).join().includes("nodes.count="));
+    await page.reload();
+    await expectText(page, expect.stringContaining("11 min"));
+    if (end !== "") {
+      await editor.fill(typed);
+      await press(page, "Simulate this text");
+    }
+    await expect.poll(async () => (await readSettings(page)).nodes.count, LONG_WAIT).toBeGreaterThan(2);
+    expect((await readSettings(page)).duration).toBe("11 min");
+  });
+
+  it("can restore every discarded text, after further typing, a reload and the original text", async () => {
+    const { page, editor } = await openSite();
+    const [first, second, third] = ["# 1", "# 2", "# 3"].map((comment) => SITE + comment);
+    for (const text of [first, second]) {
+      await editor.fill(text);
+      await press(page, "Discard the edits");
+    }
+    await page.reload();
+    await press(page, "Show the original text");
+    await expectText(page, expect.not.stringContaining("My cellar"));
+    await press(page, "Restore the edits");
+    await expectText(page, second);
+    await editor.fill(third);
+    for (const text of [first, third]) {
+      await press(page, "Restore the edits");
+      await expectText(page, text);
+    }
+  });
+
+  it("moves the focus to the results, unless the user went on typing", async () => {
+    const { page, editor } = await openSite();
+    const focused = () => page.evaluate(() => document.activeElement.tagName);
+    expect(await focused()).toBe("H3");
+    await editor.fill(SITE.replace("count: 2", "count: 3"));
+    await page.locator(".edit-go").evaluate((button) => {
+      button.focus();
+      button.click();
+      document.querySelector(".editor textarea").focus();
+    });
+    await page.locator(".ask-status", { hasText: /^3 / }).waitFor();
+    expect(await focused()).toBe("TEXTAREA");
+  });
+
   it("keeps typed text on a report through closing, a missed alarm, a control, its own simulation and a reload", async () => {
     expect(await called("run", write("site.yaml", SITE), "--out", join(folder, "run"))).toMatchObject({ code: 0 });
     const { page, editor } = await open("run/report.html");

@@ -1,5 +1,4 @@
 /** Checks and opens a sweep's folder, and removes what it shows of earlier results. The results themselves stay, so their command restores it. */
-import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   checkFiles,
@@ -8,8 +7,8 @@ import {
   removeManaged,
   writeManaged,
 } from "../../platform/node/output/managed-files.ts";
+import { addEmptyFile } from "../../platform/node/output/single-file.ts";
 import { isSystemError, toWriteError } from "../../platform/node/output/write-errors.ts";
-import { tryRead } from "../../platform/node/try-read.ts";
 import { isPageFile, REPORT_FILE } from "../../run/store/result-folder.ts";
 import { RESULTS_FILE } from "../../study/store/store-file.ts";
 import { SCENARIO_FILE, STUDY_FILES, TUNED_FILE } from "../../study/store/study-files.ts";
@@ -53,7 +52,7 @@ export function openStudyStore(folder: string, input?: string): Promise<SweepSto
   writeManaged(folder, {}, { input });
   const file = join(folder, RESULTS_FILE);
   // SQLite would create it without the group's permission to write, whatever the umask.
-  tryRead(() => writeFileSync(file, "", { flag: "wx" }));
+  addEmptyFile(file);
   return SweepStore.open(file);
 }
 

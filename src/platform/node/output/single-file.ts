@@ -77,6 +77,11 @@ export function addFile(file: string, text: string): string {
   }
 }
 
+/** Creates an empty file with the usual permissions, unless the name is taken. Whatever then opens the file reports any failure. */
+export function addEmptyFile(file: string): void {
+  tryRead(() => writeFileSync(file, "", { flag: "wx" }));
+}
+
 /**
  * Creates a folder that is the user's from the start. It appears complete or not at all.
  * @throws {FolderError} if the name is taken, or the parent is not writable

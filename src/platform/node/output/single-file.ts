@@ -95,7 +95,7 @@ export function addFolder(folder: string, files: FolderFiles): void {
     if (existsSync(target)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
     renamePath(join(staging.temporary, name), target);
   } catch (error) {
-    throw toFileError(error, folder);
+    throw isSystemError(error) ? new FolderError(`${folder} could not be used: ${systemReason(error)}.`) : error;
   }
 }
 

@@ -22,7 +22,7 @@ export const STUDY_CODES = {
     level: "warning",
     cause: "Faults are too rare for the search's short runs, so the settings were chosen without them.",
     remedy:
-      "Set `lifetime: followed`, so that the results count them at their real rate. Write the settings that matter for them, such as `radio.leaves`.",
+      "For a fault at a fixed time, let `duration` measure between two heartbeat intervals and 6 h. Otherwise write the settings that matter for them, such as `radio.leaves`, and set `lifetime: followed`, so that the results count them at their real rate.",
   },
   "tuned-on-same-data": {
     level: "warning",
@@ -112,9 +112,9 @@ export const STUDY_CODES = {
   "condition-not-applied": {
     level: "warning",
     cause:
-      "The result ignores a condition of `verdict.also`: its fault never struck, its setting is never read, routes are static by default, or it has not run yet.",
+      "The result ignores a condition of `verdict.also`: its fault never struck, its setting is never read, or it has not run yet.",
     remedy:
-      "Give the fault a time with `at`, change another setting, or set `routing`. After `merge` or an interruption, repeat the sweep in that folder.",
+      "Give the fault a time with `at`, or change another setting. After `merge` or an interruption, repeat the sweep in that folder.",
   },
   "condition-drops-settings": {
     level: "warning",

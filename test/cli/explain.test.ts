@@ -12,6 +12,7 @@ topology: { kind: line }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, episode: { every: 2 min, lasts: 1 min, magnitude: [15 Hz, 30 Hz] } }
 audience: { who: sink, alarm: { outside: [40 Hz, 60 Hz] } }
 protocols: { deadband: { delta: 5 Hz } }
+routing: known
 faults: [{ kind: down, who: gateways, at: 1 s }]
 `;
 

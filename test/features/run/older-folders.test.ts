@@ -28,7 +28,9 @@ describe("a folder of version 0.1.0", () => {
     const { result, tables, manifest } = await openResults(join(base, name));
     expect(manifest.version).toBe("0.1.0");
     expect(result.version).toBe("0.1.0");
-    expect(result).toMatchObject(JSON.parse(readFileSync(join(base, name, "result.json"), "utf8")));
+    const { warnings, ...stored } = JSON.parse(readFileSync(join(base, name, "result.json"), "utf8"));
+    expect(result).toMatchObject(stored);
+    expect((result.diagnostics ?? []).map(({ text }) => text)).toEqual(warnings);
     expect(new Set(tables.nodes.node)).toEqual(new Set(["gateway", "node-1", "node-2", "node-3", "node-4"]));
     expect(tables.truth.value.length).toBeGreaterThan(10);
     expect(tables.events.startS.length).toBeGreaterThan(0);

@@ -21,9 +21,10 @@ radio: { listening: lpl }
 sensor: { kind: csv, file: log.csv, timestamp: time, node: node }
 audience: ${audience}
 protocols: { mqtt: }`;
-  const loaded = parseScenario(text, { file: "x.yaml" });
+  const log = `time,node,value\n${rows.join("")}`;
+  const loaded = parseScenario(text, { file: "x.yaml", set: ["resolved=true"] });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
-  const { world, audience: made, assumptions } = build(loaded.scenario, () => `time,node,value\n${rows.join("")}`);
+  const { world, audience: made, assumptions } = build(loaded.scenario, () => log);
   return { names: world.nodes.map(({ name }) => name), rules: made.rules, assumptions: assumptions.join("\n") };
 }
 

@@ -30,7 +30,8 @@ describe("the DIS interval", () => {
     const timesS: number[] = [];
     const { sendToNeighbour } = Rpl.prototype;
     const spy = vi.spyOn(Rpl.prototype, "sendToNeighbour").mockImplementation(function (node, to, message) {
-      if (message[0] === 0) timesS.push(this.parts.kernel.nowUs / 1e6);
+      // The steady run follows the first.
+      if (message[0] === 0 && this === spy.mock.contexts[0]) timesS.push(this.parts.kernel.nowUs / 1e6);
       sendToNeighbour.call(this, node, to, message);
     });
     const faults = "faults=[{ who: gateways, at: 30 min, for: 10 h }, { who: gateways, at: 12 h }]";

@@ -19,7 +19,7 @@ export function destroyedAlarmWarnings(input: TruthInput): Diagnostic[] {
       countSharedAlarms(intact) - countSharedAlarms(input),
     );
   if (count <= 0) return [];
-  const text = `The missed alarms leave out ${count} ${count === 1 ? "alarm that begins" : "alarms that begin"} after a fault has destroyed the reporting nodes. To count such alarms as missed, give the fault a \`for\` that outlasts the run.`;
+  const text = `The missed alarms leave out ${count} ${count === 1 ? "alarm that begins" : "alarms that begin"} after a fault has destroyed the reporting nodes. To count such alarms as missed, give the fault a \`for\` that outlasts the run. Lifetimes then assume that the nodes return after it.`;
   return [diagnose("alarms-left-out", text, { path: "faults", values: { count } })];
 }
 

@@ -54,6 +54,6 @@ export function rareFaultWarnings(
   const periodUs = durationUs - warmupUs;
   const entry = faults.findIndex(({ every = 0 }, entry) => every > periodUs && struckEntries.has(entry));
   if (entry < 0 || radio.kind === "link" || lifetime?.kind === "followed") return [];
-  const text = `faults[${entry}] has struck, but is too rare for this run. Lifetimes assume that it recurs every ${printQuantity("time", periodUs)}, the measured time. Set lifetime: followed.`;
+  const text = `faults[${entry}] has struck, but is rarer than this run is long. Lifetimes assume that it strikes as often in every ${printQuantity("time", periodUs)}, the measured time. Set lifetime: followed.`;
   return [diagnose("faults-recur", text, { path: `faults.${entry}`, values: { periodUs } })];
 }

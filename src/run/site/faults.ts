@@ -364,7 +364,7 @@ function faultWarning(
   if (hits === 0)
     return about(
       "fault-not-drawn",
-      "affects no node with this seed: another seed or a longer run may differ; use `at` for a fixed time.",
+      "did not strike with this seed, so no figure counts it. Lengthen the run, set `lifetime: followed`, or give it a time with `at` if it strikes once.",
     );
   if (pick !== undefined && pick > candidates)
     return about("fault-picks-all", `affects all ${candidates} eligible nodes: \`pick\` asks for ${pick}. Lower it.`);

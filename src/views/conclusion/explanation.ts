@@ -51,7 +51,10 @@ export function freeRouteNotes(study: Study, result: RunResult | undefined): rea
     return [];
   const subject =
     floods.length === 1 ? `${new ArmNames(study).protocol(floods[0][0])} needs` : `${floods.length} protocols need`;
-  return [`${subject} no routes; the others get theirs for free.`];
+  const isRepaired = runs.some(
+    ([, { routing, metrics }]) => routing === "repaired" && metrics.bytesByLayer.routing > 0,
+  );
+  return [`${subject} no routes; the others get theirs for free${isRepaired ? ", and pay only to repair them" : ""}.`];
 }
 
 /** The log ratio that each cause, or inseparable set of causes, accounts for. */

@@ -52,7 +52,7 @@ export function freeRouteNotes(study: Study, result: RunResult | undefined): rea
   const subject =
     floods.length === 1 ? `${new ArmNames(study).protocol(floods[0][0])} needs` : `${floods.length} protocols need`;
   const isRepaired = runs.some(
-    ([, { routing, metrics }]) => routing === "repaired" && metrics.bytesByLayer.routing > 0,
+    ([, { routing, metrics }]) => routing === "repaired" && Boolean(metrics.bytesByLayer.routing),
   );
   return [`${subject} no routes; the others get theirs for free${isRepaired ? ", and pay only to repair them" : ""}.`];
 }

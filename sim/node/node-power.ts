@@ -17,6 +17,8 @@ export interface PoweredNodes {
   persistentState(memory: PlainData): PlainData | undefined;
   /** Stops all activity of a running node. */
   halt(node: number): void;
+  /** Counts as lost what a node that has died had not yet sent. */
+  erase(node: number): void;
   /** Stops the battery's discharge and charging until the next boot. */
   suspendBattery(node: number): void;
   /** @param memory state to restore; omitted for a cold start */
@@ -142,6 +144,7 @@ export class NodePower {
     const dies = isForGood && (isUp || history.memory !== undefined);
     if (dies) {
       this.diedUs[node] = nowUs;
+      this.#nodes.erase(node);
       // From now on, the node is down for this reason alone.
       for (const { reason } of history.holds) if (reason !== hold.reason) this.#endOutage(history, reason);
     }

@@ -184,6 +184,11 @@ export class SampleReporter {
     }
   }
 
+  /** See {@link ProtocolNode.pendingReadings}. */
+  get pendingReadings(): number {
+    return this.#batch.length;
+  }
+
   /** Restarts the timers at boot. */
   start(): void {
     this.#rateLimiter.start();
@@ -300,5 +305,9 @@ export abstract class ReportingNode<H extends Host = Host> extends BaseNode {
 
   hasRoom(): boolean {
     return this.sink.hasRoom();
+  }
+
+  pendingReadings(): number {
+    return this.reporter.pendingReadings;
   }
 }

@@ -200,6 +200,10 @@ export class ScalarNode extends BaseNode {
       this.#transmit(report, this.#sentOrdinal, this.#host.clockUs());
   }
 
+  pendingReadings(): number {
+    return this.#batch.length;
+  }
+
   snapshot(): ScalarState {
     return {
       sentOrdinal: this.#sentOrdinal ?? null,

@@ -26,6 +26,9 @@ export abstract class NodeLayer<Inner extends ProtocolNode = ProtocolNode> exten
   override onWorkDone(token: number): void {
     this.inner.onWorkDone(token);
   }
+  pendingReadings(): number {
+    return this.inner.pendingReadings?.() ?? 0;
+  }
   compare(value: number, label: number): Comparison | undefined {
     return (this.inner as Partial<Comparing>).compare?.(value, label);
   }

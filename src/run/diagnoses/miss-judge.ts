@@ -63,6 +63,7 @@ export type MissCause =
   | "partition"
   | "overflow"
   | "fault-overflow"
+  | "erased"
   | "unknown";
 
 /** A finished run of one protocol. */
@@ -80,6 +81,8 @@ export interface Miss {
   readonly atUs: number;
   /** `undefined` if the origin dropped it unpublished. */
   readonly message: number | undefined;
+  /** Whether an outage of the origin erased it unpublished. */
+  readonly isErased?: boolean;
 }
 
 /** A cause, with the nodes that it names. */
@@ -134,6 +137,7 @@ export class MissJudge {
 
   /** Finds the cause of one missing delivery. */
   judge(miss: Miss): Judgement {
+    if (miss.isErased) return { cause: "erased", nodes: [miss.origin] };
     const found = this.#judgePath(miss);
     if (found.cause !== "unknown") return found;
     const { world, record } = this.#run;

@@ -79,6 +79,10 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
     path: "faults",
     namedBy: ["relay-down", "no-subscriber", "guest-crashed"],
   },
+  erased: {
+    clause: (nodes) => `outages of ${nodes} erased readings that waited in a batch`,
+    path: "protocols.*.batch",
+  },
   backlog: { clause: () => "of a backlog: older messages were still arriving when they were due" },
   congestion: { clause: () => "the channel was overloaded", namedBy: ["congestion"] },
   "duty-cycle": {

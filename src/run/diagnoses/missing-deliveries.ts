@@ -84,7 +84,7 @@ export function createMissSurvey(
 
 function countDrops({ record }: RecordedRun): Pick<MissingDeliveries, "droppedAtSource" | "messages"> {
   const unsent = sumOf(record.droppedAtSource);
-  const droppedAtSource = unsent - (record.counters.get("replaced") ?? 0);
+  const droppedAtSource = unsent - (record.counters.get("replaced") ?? 0) - record.erasedDrops.size;
   const messages = unsent + record.transmissions;
   return droppedAtSource > NOTABLE_SHARE * messages ? { droppedAtSource, messages } : {};
 }
@@ -92,9 +92,10 @@ function countDrops({ record }: RecordedRun): Pick<MissingDeliveries, "droppedAt
 /** Takes one missing delivery from each of some equal parts. Those of messages that their origin dropped are included. */
 function sampleMisses({ record, world }: RecordedRun, untilUs: number, origins?: readonly number[]): Miss[] {
   const selected = origins && new Set(origins);
-  const eachMessage = (visit: (count: number, origin: number, atUs: number, message?: number) => void): void => {
-    const offer: typeof visit = (count, origin, atUs, message) => {
-      if (count > 0 && atUs <= untilUs && selected?.has(origin) !== false) visit(count, origin, atUs, message);
+  const eachMessage = (visit: (count: number, missed: Omit<Miss, "at">) => void): void => {
+    const offer = (count: number, origin: number, atUs: number, message?: number, isErased = false): void => {
+      if (count > 0 && atUs <= untilUs && selected?.has(origin) !== false)
+        visit(count, { origin, atUs, message, isErased });
     };
     for (let message = record.warmupMessages; message < record.origin.length; message++)
       offer(
@@ -103,8 +104,16 @@ function sampleMisses({ record, world }: RecordedRun, untilUs: number, origins?:
         record.publishedUs.at(message),
         message,
       );
-    for (let drop = 0; drop < record.droppedBy.length; drop++)
-      offer(record.expectedReceivers[record.droppedBy.at(drop)], record.droppedBy.at(drop), record.droppedUs.at(drop));
+    for (let drop = 0; drop < record.droppedBy.length; drop++) {
+      const origin = record.droppedBy.at(drop);
+      offer(
+        record.expectedReceivers[origin],
+        origin,
+        record.droppedUs.at(drop),
+        undefined,
+        record.erasedDrops.has(drop),
+      );
+    }
   };
   let missing = 0;
   eachMessage((count) => {
@@ -114,14 +123,15 @@ function sampleMisses({ record, world }: RecordedRun, untilUs: number, origins?:
   const misses: Miss[] = [];
   let next = 0;
   let passed = 0;
-  eachMessage((count, origin, atUs, message) => {
+  eachMessage((count, missed) => {
+    const { origin, message } = missed;
     passed += count;
     if (next >= passed) return;
     // An unpublished message has no destinations yet, so those that it could have had stand in.
     const candidates = message === undefined ? world.spec.nodes[origin].destinations?.candidates : undefined;
     const receivers = record.missedReceivers(origin, message, candidates);
     while (next < passed) {
-      misses.push({ origin, atUs, message, at: receivers[next % receivers.length] ?? [] });
+      misses.push({ ...missed, at: receivers[next % receivers.length] ?? [] });
       // Any regular offset falls in step with some order of origins or receivers.
       next = Math.floor(stride * (misses.length + (avalanche(misses.length) >>> 0) / 2 ** 32));
     }

@@ -90,11 +90,13 @@ export class RunRecord implements Recorder {
   heartbeatSamples = 0;
   /** Keep-alives that are not messages. */
   pings = 0;
-  /** Per node, messages that were never published because its queue was full. */
+  /** Per node, messages that were never published, because its queue was full or an outage erased them. */
   readonly droppedAtSource: number[];
   /** The node and time of each. */
   readonly droppedBy = new NumberColumn();
   readonly droppedUs = new NumberColumn();
+  /** The indices of those that an outage erased. */
+  readonly erasedDrops = new Set<number>();
   /** Published messages dropped from their origin's full queue. They are part of `transmissions`. */
   crowdedOutAtSource = 0;
   /** Per node, the number of subscribers or destinations that the scenario gives each of its messages. See {@link expectedOf}. */
@@ -503,7 +505,8 @@ export class RunRecord implements Recorder {
     this.inference.noted(fact, atUs, amount);
     if (fact === "message-arrived") this.messageDelayS.push(amount!);
     if (fact === "rounded") this.roundingError.push(amount!);
-    if ((fact === "overflow" || fact === "replaced") && !this.gateways.has(node)) {
+    if ((fact === "overflow" || fact === "replaced" || fact === "erased") && !this.gateways.has(node)) {
+      if (fact === "erased") this.erasedDrops.add(this.droppedBy.length);
       this.droppedAtSource[node]++;
       this.droppedBy.push(node);
       this.droppedUs.push(atUs);

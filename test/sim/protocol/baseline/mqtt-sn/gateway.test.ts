@@ -267,14 +267,15 @@ describe("an MQTT-SN gateway that serves subscribers", () => {
     expect(bench.gateway.snapshot().sessions[0][1]).toMatchObject({ queue: { length: 2 }, queueLimits: { queue: 2 } });
   });
 
-  it("repeats a message with DUP as often as it may, and then ends the session", () => {
+  it("repeats a message with DUP as often as it may, and again once it hears the client", () => {
     const bench = subscribed({ qos: 1 });
     bench.publish();
     const repeat = { ...FIRST, dup: true };
     expect([1, 2, 3].map(() => bench.fireTimerAfter(10 * S))).toEqual([[repeat], [repeat], []]);
     expect(bench.timerDelaysUs).toEqual([10 * S, 10 * S, 10 * S]);
-    expect(bench.losses).toBe(1);
-    expect(bench.receive(PINGREQ)).toEqual([DISCONNECT]);
+    expect(bench.publish()).toEqual([]);
+    expect(bench.receive(PINGREQ)).toEqual([PINGRESP, repeat]);
+    expect(bench.losses).toBe(0);
   });
 
   it("runs its one timer until the earliest request of any client is due", () => {

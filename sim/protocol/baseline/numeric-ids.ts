@@ -1,5 +1,6 @@
 /** Maps names to numeric IDs for use on the air. IDs are hashed from names, so they do not depend on boot order. */
 import { deriveKey, streamKey, uniform } from "../../../models/base/random.ts";
+import { ProtocolSettingError } from "../framework/protocol-model.ts";
 
 /** Any fixed hash key works. */
 const KEY = streamKey("mqtt-sn", "encoder");
@@ -8,8 +9,18 @@ export class NumericIds {
   readonly #maxId: number;
   readonly #names = new Map<number, string>();
 
-  /** @param maxId IDs run from 1 to this */
-  constructor(maxId: number) {
+  /**
+   * @param maxId IDs run from 1 to this
+   * @param names how many will need one, where that could exceed it
+   * @throws ProtocolSettingError if it does
+   */
+  constructor(maxId: number, names = 0) {
+    if (names > maxId)
+      throw new ProtocolSettingError(
+        `the nodes need ${names} numeric IDs, but this protocol has only ${maxId}`,
+        [],
+        "lower nodes.count, or use another protocol",
+      );
     this.#maxId = maxId;
   }
 

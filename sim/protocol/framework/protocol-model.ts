@@ -112,7 +112,7 @@ export interface ProtocolContext extends SampleSymbols {
   readonly remedies?: RadioRemedies;
   /** Compute capabilities in node order, if known. */
   readonly machines?: () => readonly Machine[];
-  /** Node count including gateways, if known; for notes only. */
+  /** Node count including gateways, if known; for notes and refusals only. */
   readonly nodes?: number;
   /** Gateway count, if known. */
   readonly gateways?: number;

@@ -48,6 +48,7 @@ export const nrf52840 = {
     "(PREC_RAMP_UP_TIME, ED_RSSIOFFS); nRF Connect SDK, OpenThread power consumption; Arm Cortex-M4 TRM, instruction timings; MLPerf Tiny v1.1",
   supplyV: 3,
   minimumV: 1.7,
+  // With the RC oscillator, which is the cautious figure: the crystal that our default drift assumes draws about 0.5 µA less.
   sleepA: 3.16e-6,
   cpuA: 3.3e-3,
   radios: {

@@ -142,13 +142,12 @@ describe("without tune", () => {
       expect((await study("mains", ["channel.pathLoss.exponent=4"], file)).group.protocols[0].isEligible).toBe(true);
     });
 
-    it("a failed relay is tested only if the scenario says how routes are found", async () => {
+    it("a failed relay is bypassed, unless the routes are known", async () => {
       const also = "verdict.also={ lost: { faults: [{ who: main-relay, at: 1 min }] } }";
       const outcomesWith = async (...set) =>
         (await study("routes", [also, ...set], line(`${nodes()}, radio: { listening: lpl }`))).conditions[0].outcomes;
-      await expect(outcomesWith()).rejects.toThrow("routing");
+      expect(await outcomesWith()).toMatchObject([{ status: "met" }]);
       expect(await outcomesWith("routing=known")).toMatchObject([{ status: "missed" }]);
-      await expect(outcomesWith("verdict.also=usual")).rejects.toThrow("routing");
       const { conditions } = await study(
         "usual-routes",
         ["verdict.also=usual", "routing=known"],
@@ -169,10 +168,8 @@ describe("without tune", () => {
         temporary.write("two.yaml", text),
       );
 
-    it("the loss of one raises the question of the routing", () =>
-      expect(losing("who: gateway-1")).rejects.toThrow("routing"));
-
     it.each([
+      ["who: gateway-1", [], ["met"]],
       ["who: gateway-1", ["routing=known"], ["missed"]],
       ["who: gateway-1", ["routing=rpl"], ["met"]],
       ["who: gateway-1", ["radio={ kind: ieee802154, listening: lpl }", "protocols.send-all.route=flood"], ["met"]],
@@ -188,14 +185,14 @@ describe("without tune", () => {
     it.each([
       ["tests the loss, since RPL is its default", [], ["met"]],
       [
-        "ignores the loss on a radio without RPL",
+        "tests the loss on a radio that cannot repair its routes",
         ["radio=ble", "nodes.mains=[node-1]", "verdict.by=pdr", "traffic.size=8 B", "protocols.send-all.route=tree"],
-        [],
+        ["missed"],
       ],
     ])("a search %s", async (_, set, statuses) => {
       const { conditions, group } = await losing("who: gateway-1", TUNED[1], ...set);
       expect(conditions[0].outcomes.map(({ status }) => status)).toEqual(statuses);
-      expect(group.protocols[0].isEligible).toBe(true);
+      expect(group.protocols[0].isEligible).toBe(statuses[0] === "met");
     });
   });
 

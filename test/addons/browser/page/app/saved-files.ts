@@ -38,9 +38,10 @@ export function readTable(table: Locator): Promise<TextTable> {
   );
 }
 
-/** A page omits an interval whose ends are equal. */
+/** A page omits an interval whose ends are equal, and shows the earlier value of a figure that has become undefined. */
 const numbersIn = (cells: readonly string[]) =>
   cells
+    .filter((cell) => !cell.endsWith("n/a"))
     .join(" ")
     .replaceAll(/\[(\S+), \1\]/g, "")
     .match(/\d[\d,.]*\d|\d/g);

@@ -8,10 +8,11 @@ import { buildContentSecurityPolicy } from "../../../../../reports/page/content-
 import { pageParts } from "../../../../../src/addons/browser/bundle/page-parts.ts";
 import { decodeBase85 } from "../../../../../src/addons/browser/embed/base85.ts";
 import type { EngineResponse, RequestBody, RunSpec } from "../../../../../src/addons/browser/page/messages.ts";
+import { loadScenario } from "../../../../../src/platform/node/load-scenario.ts";
 import type { RunResult } from "../../../../../src/run/result/result.ts";
 import { collectFiles } from "../../../../../src/scenario/file-references.ts";
 import { bundleScript, launch, openPage } from "../../../../reports/page/browser.ts";
-import { derivedScenarioOf, fileOfShipped } from "../../../../support/scenarios.ts";
+import { fileOfShipped } from "../../../../support/scenarios.ts";
 
 const CLIENT = resolve(import.meta.dirname, "../../../../../src/addons/browser/page/engine/client.ts");
 const START = `globalThis.client = client;
@@ -33,7 +34,7 @@ export async function enginePage(more = ""): Promise<string> {
 export function askedOfShipped(name: string, set: readonly string[] = []): RunSpec {
   const file = fileOfShipped(name);
   const scenario = readFileSync(file, "utf8");
-  const named = collectFiles(derivedScenarioOf(scenario, set, file).settings, dirname(file));
+  const named = collectFiles(loadScenario(file, { set }).scenario.settings, dirname(file));
   const files = Object.fromEntries(named.map(({ written, absolute }) => [written, readFileSync(absolute, "utf8")]));
   return { scenario, set, files };
 }

@@ -9,6 +9,14 @@ type Frames = Pick<Medium, "payloadBytes">;
 /** The longest packets that a transmit queue should hold, since a relay queues others' beside its own. Our choice. */
 export const QUEUED_PACKETS = 4;
 
+/** The length of a queue once its node has sent a packet of this many frames. */
+export function grownQueueFrames(
+  { queueFrames, queuePackets = 0 }: Pick<Medium, "queueFrames" | "queuePackets">,
+  frames: number,
+): number {
+  return queuePackets === 0 ? queueFrames : Math.max(queueFrames, queuePackets * frames);
+}
+
 /** Returns a frame's network-layer payload after link-security overhead. */
 export function framePayloadBytes({ payloadBytes }: Frames, security: Security | undefined): number {
   return security === "link" ? payloadBytes - LINK_SECURITY_BYTES : payloadBytes;

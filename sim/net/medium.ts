@@ -38,6 +38,8 @@ export interface Medium {
   readonly hourlyAirtimeUs?: number;
   /** Transmit queue capacity. */
   readonly queueFrames: number;
+  /** A node's queue grows to hold this many of the longest packet that it has sent. */
+  readonly queuePackets?: number | undefined;
   /** The usable links and their loss rates. */
   reachability(): Reachability;
   /** Number of nodes that can receive this one. */

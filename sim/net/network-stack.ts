@@ -13,6 +13,7 @@ import type { FrameReceiver, LinkLayerListener, StochasticLinkLayer } from "./li
 import { type FaultParts, LinkFaults } from "./loss-faults.ts";
 import type { LinkLayerParts, Medium } from "./medium.ts";
 import type { Network, NetworkListener } from "./network.ts";
+import { NetworkServers } from "./network-server.ts";
 import { interceptOwnMacs } from "./own-mac-faults.ts";
 import { PlannedRoutes } from "./planned-routes.ts";
 import { deriveNodeKeys } from "./purpose-keys.ts";
@@ -50,6 +51,8 @@ export interface NetworkStack {
   readonly receiver: FrameReceiver;
   /** `undefined` without RPL. */
   readonly rplCounters: RplCounters | undefined;
+  /** Only on LoRaWAN. */
+  readonly servers: NetworkServers | undefined;
   /** Called when nodes join the network. */
   joined(): void;
 }
@@ -119,7 +122,12 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const traced = frameTrace?.wrapLinkLayer(linkLayer) ?? linkLayer;
   const replaying = createReplayLayer(traced, frameFaults, parts);
   const recorded = replaying?.linkLayer ?? traced;
-  const tls = security === "tls" ? new TlsNetwork(kernel, parts.networkListener, linkLayer) : undefined;
+  const isGateway = (node: number): boolean => nodes[node].isGateway;
+  const servers = medium.isStar
+    ? new NetworkServers([...nodes.keys()].filter(isGateway), routes.networkOf, (node) => parts.ledger.isUp(node))
+    : undefined;
+  const tls =
+    security === "tls" ? new TlsNetwork(kernel, parts.networkListener, linkLayer, { isGateway, servers }) : undefined;
   const ip = new IpNetwork({
     kernel: kernel,
     linkLayer: isSecured ? new SecureLinkLayer(recorded) : recorded,
@@ -127,7 +135,8 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
     listener: tls ?? parts.networkListener,
     packetArrived: parts.packetArrived,
     queueWatcher: parts.queueWatcher,
-    isGateway: (node) => nodes[node].isGateway,
+    isGateway,
+    servers,
     isOnBackbone: hasBackbone(nodes) ? (node) => nodes[node].isGateway && parts.ledger.isUp(node) : undefined,
     segmentSizes: computeSegmentSizes(medium, spec.segmentBytes, security),
     mtuBytes: medium.ipMtuBytes,
@@ -143,7 +152,7 @@ export function buildNetworkStack(spec: WorldSpec, medium: Medium, baseParts: Ne
   const joined = () => {
     if (spec.routing !== "rpl" && !rpl?.repair?.isUnderWay) replan();
   };
-  return { network: tls ?? ip, linkLayer, receiver, rplCounters, joined };
+  return { network: tls ?? ip, linkLayer, receiver, rplCounters, servers, joined };
 }
 
 /** Tells RPL of the breaks that it does not see itself. */

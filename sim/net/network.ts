@@ -14,16 +14,27 @@ export interface Network {
   expectAnswer(node: number, isExpected: boolean): void;
   /** Routes a datagram to a node of the same network or, without `to`, to the gateway. */
   sendDatagram(node: number, to: Address | undefined, datagram: Uint8Array): void;
+  /** See {@link Host.forgetKeys}. */
+  forgetKeys?(node: number): void;
   openStream(node: number, port: number): StreamId;
   writeStream(node: number, stream: StreamId, bytes: Uint8Array): number;
   closeStream(node: number, stream: StreamId): void;
-  nodeUp(node: number): void;
+  /** @param keepsMemory whether its RAM has survived the outage */
+  nodeUp(node: number, keepsMemory?: boolean): void;
   nodeDown(node: number): void;
 }
 
 /** Why the network layer dropped something. Each is a counter that `NETWORK_COUNTERS` describes. */
 export type NetworkDrop =
-  "too-long" | "not-routed" | "packet-not-routed" | "hop-limit" | "not-reassembled" | "powered-off" | "session-lost";
+  | "too-long"
+  | "not-routed"
+  | "packet-not-routed"
+  | "hop-limit"
+  | "not-reassembled"
+  | "powered-off"
+  | "session-lost"
+  | "gateway-down"
+  | "no-keys";
 
 /** Callbacks from the network layer to the nodes. */
 export interface NetworkListener {

@@ -21,8 +21,11 @@ export interface PoweredNodes {
   erase(node: number): void;
   /** Stops the battery's discharge and charging until the next boot. */
   suspendBattery(node: number): void;
-  /** @param memory state to restore; omitted for a cold start */
-  boot(node: number, memory?: PlainData): void;
+  /**
+   * @param memory state to restore; omitted for a cold start
+   * @param isWhole whether the RAM has survived, and not only what the node stores
+   */
+  boot(node: number, memory?: PlainData, isWhole?: boolean): void;
 }
 
 /** One cause that keeps a node down. Several faults can do so at once. */
@@ -181,7 +184,7 @@ export class NodePower {
       history.memory = undefined;
       history.isErased = false;
       const isWhole = memory === undefined || (keepsMemory && !isErased);
-      this.#nodes.boot(node, isWhole ? memory : this.#nodes.persistentState(memory));
+      this.#nodes.boot(node, isWhole ? memory : this.#nodes.persistentState(memory), isWhole);
     }
   }
 

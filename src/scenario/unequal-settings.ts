@@ -5,8 +5,6 @@ import { defaultRoute } from "../../sim/protocol/gossip/settings.ts";
 import { type FreeSettings, scenarioDescription } from "./description.ts";
 import { describeRouteSite } from "./protocol-profile.ts";
 import type { Settings } from "./resolved.ts";
-import { isSettings } from "./shape.ts";
-import { neededQueueFrames } from "./transmit-queue.ts";
 
 /** By the key of a setting, the sets of protocols that share a value. A protocol to which it does not apply is in none. */
 export type UnequalSettings = { readonly [key: string]: readonly (readonly string[])[] };
@@ -16,28 +14,13 @@ const IMPLIED: FreeSettings = { route: "tree", payload: "binary", batch: "off", 
 
 const PLAIN_FILTER = { scope: "own", smoothing: 0 };
 
-/** A queue that only follows from a protocol's packets is no difference beside the setting that lengthens them. */
-function withCommonQueue(settings: Settings, name: string): FreeSettings {
-  const { radio, ...rest }: FreeSettings = settings.protocols[name];
-  if (
-    !isSettings(radio) ||
-    radio.queue === undefined ||
-    radio.queue !== neededQueueFrames(settings, settings.protocols[name])
-  )
-    return settings.protocols[name];
-  return { ...rest, radio: { ...radio, queue: (settings.radio as FreeSettings).queue } };
-}
-
 /** The field `unequalSettings` of a result or study; absent if there are none. */
 export function unequalSettingsField(settings: Settings): { readonly unequalSettings?: UnequalSettings } {
   const { radio, routing, rpl, encoder } = settings;
   const inherited: FreeSettings = { radio, routing, rpl, encoder, route: defaultRoute(describeRouteSite(settings)) };
   const kinds = scenarioDescription.protocol.catalogue as VariantCatalogue;
   const protocols = Object.entries(settings.protocols as { [name: string]: FreeSettings }).map(
-    ([name, own]): [string, FreeSettings] => [
-      name,
-      { ...withCommonQueue(settings, name), filter: { ...PLAIN_FILTER, ...(own.filter as object) } },
-    ],
+    ([name, own]): [string, FreeSettings] => [name, { ...own, filter: { ...PLAIN_FILTER, ...(own.filter as object) } }],
   );
   const keys = new Set(protocols.flatMap(([, { kind: _, ...own }]) => Object.keys(own)));
   const unequal = [...keys].sort().flatMap((key) => {

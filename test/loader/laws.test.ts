@@ -149,7 +149,8 @@ it("a setting of the radio or of the routing loads alike at the top level and in
     const inRows = load({ ...site, radio: { kind }, protocols: rowsWith({ radio, ...routing }) });
     const derives = (part) => atTop.ok && atTop.scenario.derived.some(({ path }) => path.includes(part));
     reach("a day's warm-up", atTop.ok && atTop.scenario.readable.warmup === "1 d");
-    for (const part of ["phase", "queue"]) reach(part, derives(part));
+    reach("phase", derives("phase"));
+    reach("queue", atTop.ok && atTop.scenario.settings.radio.queuePackets > 0);
     expect(decisionsOf(inRows)).toEqual(decisionsOf(atTop));
   });
   return assertProperty(["a day's warm-up", "phase", "queue"], law, { numRuns: 300 });

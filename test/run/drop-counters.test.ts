@@ -15,12 +15,21 @@ const metricsOf = (...set) => runText(TEXT, set).protocols.p.metrics;
 const missing = ({ settledDeliveries, settledDeliveryRatio }) =>
   Math.round(settledDeliveries * (1 - settledDeliveryRatio));
 
-it.each(["mqtt", "mqtt-sn"])("%s counts the message that each client loses with its session", (kind) => {
-  const metrics = metricsOf(
+const afterRestart = (kind) =>
+  metricsOf(
     `protocols.p={ kind: ${kind}, qos: 0, keepAlive: 1 h }`,
     "faults=[{ who: gateways, at: 25 min, for: 1 s }]",
   );
+
+it("MQTT counts the message that each client loses with its session", () => {
+  const metrics = afterRestart("mqtt");
   expect([missing(metrics), metrics.facts["session-lost"]]).toEqual([12, 12]);
+});
+
+it("MQTT-SN counts the messages until a client misses the answers to its ping", () => {
+  const metrics = afterRestart("mqtt-sn");
+  expect(metrics.facts["session-lost"]).toBeGreaterThan(3 * 12);
+  expect(metrics.facts["session-lost"]).toBeLessThanOrEqual(missing(metrics));
 });
 
 it("CoAP counts the notifications that a restarted gateway refuses, although their nodes send the latest again", () => {

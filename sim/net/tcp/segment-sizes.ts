@@ -1,6 +1,6 @@
 /** TCP over 6LoWPAN frames: maximum segment size, and frames per write. */
 import type { Security } from "../../../models/security/security-overhead.ts";
-import { framePayloadBytes } from "../fragment-count.ts";
+import { framePayloadBytes, grownQueueFrames } from "../fragment-count.ts";
 import type { Medium } from "../medium.ts";
 import { FRAG1_BYTES, FRAGN_BYTES, floorToOffsetUnit } from "../sixlowpan/fragmentation.ts";
 import { COMPRESSED_BYTES } from "../sixlowpan/iphc.ts";
@@ -20,7 +20,7 @@ function dataPerFragment(payloadBytes: number): readonly [first: number, next: n
  * @param mss the scenario's MSS
  */
 export function computeSegmentSizes(
-  medium: Pick<Medium, "payloadBytes" | "queueFrames">,
+  medium: Pick<Medium, "payloadBytes" | "queueFrames" | "queuePackets">,
   mss = DEFAULT_MSS,
   security?: Security,
 ): SegmentSizes {
@@ -28,7 +28,7 @@ export function computeSegmentSizes(
   if (payloadBytes === Number.POSITIVE_INFINITY) return { longest: mss, framed: payloadBytes };
   const [first, next] = dataPerFragment(payloadBytes);
   const unfragmented = payloadBytes - COMPRESSED_BYTES.tcpRelayed - HEADER_BYTES;
-  const fragments = medium.queueFrames - 1;
+  const fragments = grownQueueFrames(medium, Number.POSITIVE_INFINITY) - 1;
   const queueLimit = fragments < 2 ? unfragmented : first + (fragments - 1) * next;
   return { longest: Math.min(mss, queueLimit), framed: unfragmented };
 }

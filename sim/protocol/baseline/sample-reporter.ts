@@ -34,7 +34,7 @@ export interface SampleReporterSettings {
   readonly urgent?: ReadonlySet<number> | undefined;
   /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
-  /** Idle time after which the last reading is republished, µs; omit if the protocol has its own keep-alive. */
+  /** Idle time after which a heartbeat is sent, µs; omit if the protocol has its own keep-alive. */
   readonly silenceUs?: number | undefined;
   /** Rate limit and alarm priority; none by default. */
   readonly rateLimit?: RateLimitSettings;
@@ -153,18 +153,23 @@ export class SampleReporter {
     if (urgency !== "later") this.#reportChange(change, urgency === "now", sink);
   }
 
-  #reportChange({ value, ordinal, timeUs }: Change, isUrgent: boolean, sink: PayloadSink): void {
+  #reportChange(change: Change, isUrgent: boolean, sink: PayloadSink): void {
     const { batchUs } = this.#settings;
     if (batchUs === undefined && !sink.hasRoom()) {
       this.#host.note("overflow");
       return;
     }
+    const reading = this.#accept(change);
+    if (batchUs === undefined) this.#publish([reading], sink);
+    else this.#addToBatch(reading, batchUs, isUrgent, sink);
+  }
+
+  /** Makes a reading the last one reported. */
+  #accept({ value, ordinal, timeUs }: Change): PendingReading {
     this.#rule.published(value);
     this.#rateLimiter.markReported();
     this.#lastOrdinal = ordinal;
-    const reading = this.#stamp(value, timeUs);
-    if (batchUs === undefined) this.#publish([reading], sink);
-    else this.#addToBatch(reading, batchUs, isUrgent, sink);
+    return this.#stamp(value, timeUs);
   }
 
   /** Publishes a generated message once for each destination. It is no state, so it is never filtered, batched or repeated. */
@@ -186,7 +191,7 @@ export class SampleReporter {
 
   /** See {@link ProtocolNode.pendingReadings}. */
   get pendingReadings(): number {
-    return this.#batch.length;
+    return this.#batch.length + Number(this.#rateLimiter.isHolding);
   }
 
   /** Restarts the timers at boot. */
@@ -197,7 +202,7 @@ export class SampleReporter {
     if (this.#rule.last !== undefined) this.#armHeartbeat();
   }
 
-  /** Republishes the last reading, which subscribers may have missed. Unnecessary if every sample is reported. */
+  /** Sends a heartbeat, since subscribers may have missed the last reading. Unnecessary if every sample is reported. */
   republishLast(sink: PayloadSink): void {
     const { delta, batchUs } = this.#settings;
     if (delta !== undefined && batchUs === undefined && this.#rule.last !== undefined) this.sendHeartbeat(sink);
@@ -227,11 +232,13 @@ export class SampleReporter {
     }
   }
 
-  /** Sends the pending batch, or else the last value with a new timestamp. One of the two must exist. */
+  /** Sends the pending batch, or else the current reading. A batch or an earlier report must exist. */
   sendHeartbeat(sink: PayloadSink): void {
     this.#host.cancelTimer(BATCH_TIMER);
-    if (this.#batch.length === 0) this.#publish([this.#stamp(this.#rule.last!, this.#host.clockUs())], sink);
-    else this.#sendBatch(sink);
+    const report = (change: Change): void => this.#publish([this.#accept(change)], sink);
+    if (this.#batch.length > 0) this.#sendBatch(sink);
+    else if (!this.#rateLimiter.reportCurrent(this.#lastOrdinal, report))
+      this.#publish([this.#stamp(this.#rule.last!, this.#host.clockUs())], sink);
   }
 
   snapshot(): PlainData {

@@ -26,7 +26,7 @@ import { AGE_BYTES, encodeScalar, type ScalarMessage, TRAFFIC_PAYLOAD, type Valu
 
 /** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {
-  /** Idle time after which the last state is resent, µs; `undefined` for never. */
+  /** Idle time after which a heartbeat is sent, µs; `undefined` for never. */
   readonly heartbeatUs: number | undefined;
   /** Delay after which an alarm's start or end is resent, µs; omitted for never. */
   readonly repeatAlarmsUs?: number | undefined;
@@ -79,7 +79,7 @@ export class ScalarNode extends BaseNode {
   readonly #rateLimiter: ReportRateLimiter;
   readonly #duplicates: DuplicateFilter<FloodedMessage>;
   readonly #relay: Relay<FloodedMessage>;
-  /** The last sample sent; heartbeats repeat it. */
+  /** The last sample sent. */
   #sentOrdinal: number | undefined;
   readonly #timestamps: TimestampGenerator;
   #batch: PendingReading[];
@@ -195,13 +195,19 @@ export class ScalarNode extends BaseNode {
   }
 
   #sendHeartbeat(): void {
-    const report = this.#rule.current();
-    if (report !== undefined && this.#sentOrdinal !== undefined)
-      this.#transmit(report, this.#sentOrdinal, this.#host.clockUs());
+    const last = this.#rule.current();
+    if (last === undefined || this.#sentOrdinal === undefined) return;
+    const report = ({ value, ordinal, timeUs }: Change): void => {
+      this.#rateLimiter.markReported();
+      this.#transmit(this.#rule.report(value), ordinal, timeUs);
+    };
+    // The current reading must not overtake a batch.
+    if (this.#batch.length > 0 || !this.#rateLimiter.reportCurrent(this.#sentOrdinal, report))
+      this.#transmit(last, this.#sentOrdinal, this.#host.clockUs());
   }
 
   pendingReadings(): number {
-    return this.#batch.length;
+    return this.#batch.length + Number(this.#rateLimiter.isHolding);
   }
 
   snapshot(): ScalarState {

@@ -2,11 +2,11 @@
 
 import * as is from "../../../models/custom/validation.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
-import { NodeLayer } from "../framework/node-layer.ts";
+import { NodeLayer, withOverrides } from "../framework/node-layer.ts";
 import { TIMER } from "../framework/timers.ts";
 import { messageIdentity } from "../gossip/relay.ts";
 import type { RuleCodec, RuleFrame, Rules } from "../resonance/rules.ts";
-import { createInstantCounter, withOverrides } from "./define-protocol.ts";
+import { createInstantCounter } from "./define-protocol.ts";
 import type { frameChecks } from "./frame-checks.ts";
 
 /** The calls by which rules pass frames on, and wait. */

@@ -40,7 +40,9 @@ export const NETWORK_COUNTERS = {
   "hop-limit": "a routed packet was dropped because its IPv6 hop limit was exhausted",
   "not-reassembled": "all fragments of a packet arrived, but the receiver had no buffer for it, or had given it up",
   "powered-off": "a packet was still in the transmit queue when its node went down",
-  erased: "a reading was still in its batch when its node lost its memory, or died",
+  "gateway-down": "a datagram reached one gateway, but was addressed to another, which was down",
+  "no-keys": "a datagram was dropped because its DTLS handshake was not complete, or its receiver lacked the keys",
+  erased: "a reading still waited to be sent, as in a batch, when its node lost its memory, or died",
   "session-lost":
     "a message was dropped with its MQTT or MQTT-SN session or its CoAP observation, or an unacknowledged write with its TCP connection; MQTT writes a packet at a time, and a node may send a dropped message again",
 } as const satisfies Facts;

@@ -76,3 +76,16 @@ export abstract class TransparentLayer extends NodeLayer {
     this.inner.onStreamClosed(stream, why);
   }
 }
+
+/** A view of an object in which some members are replaced. */
+export function withOverrides<T extends object>(target: T, overrides: Partial<T>): T {
+  const calls: { [name: PropertyKey]: unknown } = overrides;
+  return new Proxy(target, {
+    get(_, name) {
+      const value: unknown = calls[name] ?? target[name as keyof T];
+      if (typeof value !== "function") return value;
+      calls[name] ??= value.bind(target);
+      return calls[name];
+    },
+  });
+}

@@ -12,14 +12,7 @@ import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Address, Protocol } from "../../host.ts";
 import { type Facts, NETWORK_COUNTERS, WINDOW_COUNTERS } from "./counters.ts";
 import type { Machine } from "./machine.ts";
-import type {
-  MessageRoute,
-  MessageSite,
-  ProtocolProfile,
-  ProtocolSite,
-  ProtocolUsage,
-  RouteSite,
-} from "./protocol-profile.ts";
+import type { MessageRoute, ProtocolProfile, ProtocolSite, ProtocolUsage, RouteSite } from "./protocol-profile.ts";
 import type { ProtocolTraits } from "./protocol-traits.ts";
 
 /** What all nodes know of the traffic that has destinations (`traffic.to`). */
@@ -94,6 +87,8 @@ export interface ProtocolContext extends SampleSymbols {
   readonly symbolUs?: number;
   /** On LoRa, the longest frame that every LoRaWAN device may send at its data rate, bytes. */
   readonly lorawanFrameBytes?: () => number;
+  /** Set if datagrams are encrypted end to end. */
+  readonly hasDtls?: true;
   /** Whether nodes receive only after their own transmissions (LoRaWAN class A). */
   readonly hearsAfterSending?: boolean;
   /** Whether nodes lose their connections as they sleep. */
@@ -156,8 +151,6 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
   usage?(values: NoInfer<Values<G>>): ProtocolUsage;
   /** Which of its own settings have no effect, so that the user is warned and a search skips them. */
   inactiveSettings?(values: NoInfer<Values<G>>, site: ProtocolSite): NoInfer<InactiveRules<G>>;
-  /** About the longest message that its settings allow, apart from generated traffic. The default transmit queue follows from it. */
-  longestMessageBytes?(values: NoInfer<Values<G>>, site: MessageSite): number;
   /** By key, hints for settings that are natural to write here, but belong elsewhere. */
   readonly misplacedKeys?: { readonly [key: string]: string };
   /** Explanatory notes for the results ("θ = 0.35 is 21 Hz here"). */

@@ -98,18 +98,6 @@ export interface ProtocolSite extends RouteSite {
   readonly endUs: number;
 }
 
-/** What a scenario's settings tell about the length of a protocol's messages. */
-export interface MessageSite {
-  readonly epochMs: number;
-  readonly gateways: number;
-  /** The shortest of its sensors; 0 if only a file has it. */
-  readonly samplePeriodUs: number;
-  /** In a window of a signal, over all channels; 0 without one. */
-  readonly windowSamples: number;
-  /** Of the protocol's encoder; 0 without one, or if only a file has them. */
-  readonly dimensions: number;
-}
-
 /** What a protocol does with its settings, as far as that makes the scenario's shared settings inactive. An omitted member is false. */
 export interface ProtocolUsage {
   /** It encodes its samples. */

@@ -190,7 +190,7 @@ export const floodParameters = describe({
   }),
   heartbeat: {
     type: "one-of",
-    doc: "Whether a node repeats its last state as a heartbeat after this long without a message. Left out: after reporting.silence.",
+    doc: "Whether a node sends its current reading as a heartbeat after this long without a message. Left out: after reporting.silence.",
     options: [
       choice(["off"], { doc: "No heartbeat." }),
       quantity("time", { doc: "The heartbeat interval.", exclusiveMinimum: 0 }),
@@ -213,7 +213,7 @@ export function hopLimitOf({ ttl, route }: HopSettings, context: ProtocolContext
 
 type HopSettings = Pick<Settings, "ttl"> & { readonly route: RouteSetting };
 
-/** Idle time after which a node resends its last state, µs; `undefined` for never. */
+/** Idle time after which a node sends a heartbeat, µs; `undefined` for never. */
 export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context: ProtocolContext): number | undefined {
   if (heartbeat === undefined) return defaultHeartbeatUs(context);
   return heartbeat === "off" ? undefined : heartbeat;

@@ -63,7 +63,10 @@ export type Change = {
   readonly label?: number;
 };
 
-type LimiterHost = Pick<Host, "name" | "clockUs" | "setTimer" | "cancelTimer" | "superseded">;
+type LimiterHost = Pick<
+  Host,
+  "name" | "clockUs" | "setTimer" | "cancelTimer" | "superseded" | "latestSample" | "sessionEvent" | "rescanSamples"
+>;
 
 type RateLimiterState = {
   readonly held?: Change;
@@ -135,6 +138,23 @@ export class ReportRateLimiter {
     this.supersede(change.value);
     if (urgency === "later") this.#hold(change, untilUs);
     return urgency;
+  }
+
+  /**
+   * The rule for heartbeats: one carries the node's current reading, as in Zigbee, so it corrects a change that the filter has withheld.
+   * @param report sends that reading at once, and makes it the filter's reference
+   * @returns false if no newer reading may be sent, so that the heartbeat must repeat the last one
+   */
+  reportCurrent(sentOrdinal: number, report: (change: Change) => void): boolean {
+    const host = this.#host;
+    const sample = this.isHolding ? undefined : host.latestSample?.();
+    if (sample === undefined || sample.ordinal <= sentOrdinal || !Number.isFinite(sample.value)) return false;
+    const timeUs = host.clockUs();
+    if (this.#limits !== undefined) this.#latestAlarmUntilUs = this.#alarmedUntilUs(sample.value, timeUs);
+    host.sessionEvent?.("heartbeat");
+    report({ ...sample, timeUs });
+    host.rescanSamples();
+    return true;
   }
 
   /** Discards any held change for a newer sample, unless that is a missing reading. Call it for samples that are no change. */

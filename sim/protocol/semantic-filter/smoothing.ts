@@ -1,9 +1,9 @@
 /** `filter.smoothing`: an exponential average of a node's samples, ahead of any protocol's filter. */
 
 import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
-import type { Host, PlainData, Protocol, ProtocolNode, SampleBlock } from "../../host.ts";
+import type { Host, PlainData, Protocol, ProtocolNode, Sample, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
-import { TransparentLayer } from "../framework/node-layer.ts";
+import { TransparentLayer, withOverrides } from "../framework/node-layer.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
 import { crossedLimitsOf, crossesLimit } from "./crossings.ts";
 
@@ -36,6 +36,11 @@ export function withSmoothing(protocol: Protocol, smoothing: number, context: Pr
     quantities,
     crossed: crossedLimitsOf(context, name),
   });
+  const wrap = (host: Host, createInner: (host: Host) => ProtocolNode, own: Omit<SmoothedState, "inner">) => {
+    const latestSample = (): Sample | undefined => node.smooth(host.latestSample?.());
+    const node = new SmoothedNode(createInner(withOverrides(host, { latestSample })), settingsOf(host), own);
+    return node;
+  };
   return {
     ...protocol,
     sampleWork: {
@@ -43,10 +48,10 @@ export function withSmoothing(protocol: Protocol, smoothing: number, context: Pr
       operations: sampleWork.operations + count * AVERAGE_WORK.operations,
       bytes: sampleWork.bytes + count * AVERAGE_WORK.bytes,
     },
-    create: (host) => new SmoothedNode(protocol.create(host), settingsOf(host), { averages: [] }),
+    create: (host) => wrap(host, (smoothed) => protocol.create(smoothed), { averages: [] }),
     restore(host, state) {
       const { inner, ...own } = state as SmoothedState;
-      return new SmoothedNode(protocol.restore(host, inner), settingsOf(host), own);
+      return wrap(host, (smoothed) => protocol.restore(smoothed, inner), own);
     },
     ...(storedOf && { storedOf: (state) => ({ averages: [], inner: storedOf((state as SmoothedState).inner) }) }),
   };
@@ -89,6 +94,12 @@ class SmoothedNode extends TransparentLayer {
     block.values[0] = isMissing ? values[index] : this.#valueOf(this.#averages);
     block.labels[0] = labels[index];
     if (this.inner.scanSamples(block, 0, 1) === 0) this.inner.onSample(block, 0, takenAtUs);
+  }
+
+  /** The latest sample as the wrapped node has seen it. */
+  smooth(latest: Sample | undefined): Sample | undefined {
+    const isAveraged = latest !== undefined && Number.isFinite(latest.value);
+    return isAveraged ? { ...latest, value: this.#valueOf(this.#averages) } : latest;
   }
 
   override compare(value: number, label: number): Comparison | undefined {

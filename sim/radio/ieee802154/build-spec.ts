@@ -67,6 +67,7 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
     retries: radio.retries ?? defaultRetries(radio),
     ...(radio.mtu !== undefined && { ipMtuBytes: radio.mtu }),
     queueFrames: radio.queue,
+    ...(radio.queuePackets > 0 && { queuePackets: radio.queuePackets }),
     queueFramesOf: vertices.map(({ isGateway }) =>
       isGateway ? Math.max(GATEWAY_QUEUE_FRAMES, radio.queue) : radio.queue,
     ),

@@ -6,6 +6,7 @@ import type { Address } from "../../host.ts";
 import { TO_ALL } from "../../net/air/channel-types.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
 import { BaseRadioLinkLayer } from "../../net/base-radio-link-layer.ts";
+import { grownQueueFrames } from "../../net/fragment-count.ts";
 import type { FrameDetails } from "../../net/frame-details.ts";
 import type { FrameOutcome } from "../../net/frame-outcome.ts";
 import type { StochasticLinkLayer, WakeSchedule } from "../../net/link-layer.ts";
@@ -91,6 +92,11 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
 
   strobeUsAt(node: number): number {
     return this.mac.strobing.intervalUs(node, TO_ALL);
+  }
+
+  expectFragments(node: number, frames: number): void {
+    const { capacity } = this.mac.queue;
+    capacity[node] = Math.max(capacity[node], grownQueueFrames(this.spec, frames));
   }
 
   expectAnswer(node: number, isExpected: boolean): void {

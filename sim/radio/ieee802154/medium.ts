@@ -51,6 +51,7 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
     ipMtuBytes: spec.ipMtuBytes,
     needsParents: mac !== undefined || listening.some((mode) => modeOf(mode).leaf !== undefined),
     queueFrames: spec.queueFrames,
+    queuePackets: spec.queuePackets,
     reachability: () => ieee802154Reachability(spec),
     ...radioMediumBase(rows),
     isAlwaysOn: (node) => modeOf(listening[node]).isAlwaysOn === true,

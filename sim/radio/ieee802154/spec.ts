@@ -44,6 +44,8 @@ export interface Ieee802154Spec<Mode extends ModeSpec = ListeningSpec> {
   readonly retries?: number;
   /** Transmit queue capacity. */
   readonly queueFrames: number;
+  /** See {@link Medium.queuePackets}. */
+  readonly queuePackets?: number;
   /** Per-node capacity, for gateways with larger queues. Default: `queueFrames`. */
   readonly queueFramesOf?: readonly number[];
   /** The IPv6 MTU. Default: the standard's. */

@@ -3,7 +3,7 @@ import { formatInUnit } from "../../../models/base/durations.ts";
 import { sumBy } from "../../../models/base/sums.ts";
 import { formatNameList } from "../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import type { Observer } from "../../../sim/observer.ts";
+import type { Observer, Publication } from "../../../sim/observer.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { TracedMessage, TraceRow } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
@@ -61,15 +61,9 @@ export class SlowestMessages implements Observer {
     this.#warmupUs = world.warmupUs ?? 0;
   }
 
-  published(
-    node: number,
-    ordinal: number,
-    timestampMs: number,
-    takenAtUs: number,
-    atUs: number,
-    to?: readonly number[],
-  ): void {
-    this.record.published(node, ordinal, timestampMs, takenAtUs, atUs, to);
+  published(...message: Publication): void {
+    this.record.published(...message);
+    const [node, , timestampMs, , atUs, to] = message;
     const origin = this.#names[node];
     if (this.#selects(origin, timestampMs))
       this.last = { message: messageName(origin, timestampMs), node, publishedUs: atUs, ...(to && { to }) };

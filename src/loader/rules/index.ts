@@ -25,6 +25,7 @@ import { deriveLink, deriveNetworkMode } from "./network.ts";
 import { derivePhaseRounds, deriveSteering } from "./phase-lock.ts";
 import { deriveQueues } from "./queue.ts";
 import { takeRoles } from "./roles.ts";
+import { deriveSessions } from "./session.ts";
 import { askSignals } from "./signals.ts";
 import { askSky } from "./sky.ts";
 import { deriveTestAlarms, deriveTestTime } from "./test-alarms.ts";
@@ -59,6 +60,7 @@ const RULES: readonly Rule[] = [
   askThresholds,
   deriveGrace,
   deriveHystereses,
+  deriveSessions,
   deriveLink,
   deriveSteering,
   settleHopLimits,
@@ -71,7 +73,7 @@ const RULES: readonly Rule[] = [
   deriveWarmup,
   deriveTestTime,
   (site) => site.rewrite((root) => (site.draft.placeholders = applyTuneDefaults(root))),
-  // It needs each row's final messages.
+  // Rules and `tune` may have given a row a radio of its own.
   deriveQueues,
 ];
 

@@ -1,20 +1,17 @@
-/** Lengthens the IEEE 802.15.4 queue of each row whose packets have many fragments. */
+/** Lets a transmit queue whose length is left out grow with the packets that its node sends, whatever the protocol. */
 
 import { QUEUED_PACKETS } from "../../../sim/net/fragment-count.ts";
-import { SettingsDecoder } from "../../scenario/decode.ts";
-import { scenarioDescription } from "../../scenario/description.ts";
-import { isNetworkOverride } from "../../scenario/network-overrides.ts";
-import { neededQueueFrames } from "../../scenario/transmit-queue.ts";
+import { isSettings } from "../../scenario/shape.ts";
 import type { Site } from "../site.ts";
 
 export function deriveQueues(site: Site): void {
-  const settings = { ...site.settings, epochMs: site.epochMs };
-  for (const row of site.rows) {
-    if (!isNetworkOverride(row.kind, "radio") || row.invalidKeys.length > 0 || !row.leavesRadioOpen("queue")) continue;
-    const encoder = row.encoder && new SettingsDecoder().decode(scenarioDescription.settings.encoder, row.encoder);
-    const queue = neededQueueFrames(settings, { ...row.settings, kind: row.kind, radio: row.radio, encoder });
-    if (queue === undefined) continue;
-    const reason = `room for ${QUEUED_PACKETS} of its longest packets, of ${queue / QUEUED_PACKETS} frames each`;
-    site.derive(row.path("radio", "queue"), queue, reason);
-  }
+  if (!("queuePackets" in site.settings.radio)) return;
+  const isOpen = (key: string): boolean => site.isOpen(["radio", key]);
+  const withOwnRadio = site.rows.filter(({ entry }) => isSettings(entry.radio));
+  // A row's own radio is merged with the written one, so it inherits nothing that is derived.
+  for (const row of withOwnRadio.filter(
+    (each) => each.leavesRadioOpen("queue") && each.leavesRadioOpen("queuePackets"),
+  ))
+    site.set(row.path("radio", "queuePackets"), QUEUED_PACKETS);
+  if (isOpen("queue") && isOpen("queuePackets")) site.set(["radio", "queuePackets"], QUEUED_PACKETS);
 }

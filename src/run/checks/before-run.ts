@@ -3,6 +3,7 @@
 import { formatNameList } from "../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Protocol } from "../../../sim/host.ts";
+import { grownQueueFrames } from "../../../sim/net/fragment-count.ts";
 import type { Medium } from "../../../sim/net/medium.ts";
 import { buildRoutes } from "../../../sim/net/routes.ts";
 import type { ProtocolTraits } from "../../../sim/protocol/framework/protocol-traits.ts";
@@ -127,7 +128,7 @@ function oversizedStream({ spec, medium, context, traits: { stream } }: Subject)
   const nodes = spec.nodes.flatMap(({ name, isGateway }) => (isGateway ? [] : [name]));
   const frames = context.datagramFrames?.(Math.min(stream.sampleBytes, stream.packetBytes)) ?? 1;
   // One fragment may already be on the air.
-  if (frames > medium.queueFrames + 1) {
+  if (frames > grownQueueFrames(medium, frames) + 1) {
     const reason = `a packet needs ${frames} fragments, and a queue holds ${medium.queueFrames} (radio.queue)`;
     return silenceDiagnosis({ code: "queue-too-short", path: "radio.queue" }, nodes, reason, "can arrive");
   }

@@ -1,6 +1,7 @@
 /** Predicts whether one message to many destinations overflows a transmit queue, which all its copies enter at the same instant. */
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { grownQueueFrames } from "../../../sim/net/fragment-count.ts";
 import { buildRoutes, type Routes } from "../../../sim/net/routes.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -39,8 +40,10 @@ export function burstOverflowWarnings(
     if (copies < 2 || (isHeldAtGateways && nodes[node].isGateway)) return [];
     const bytes =
       protocol.messageBytesOf?.(nodes[sender].name) ?? nodes[sender].sensor!.traffic!.sizeBytes + PUBLISH_BYTES;
-    const frames = copies * (datagramFrames?.(bytes) ?? 1);
-    const queueFrames = ("queueFramesOf" in medium && medium.queueFramesOf?.[node]) || own.medium.queueFrames;
+    const packetFrames = datagramFrames?.(bytes) ?? 1;
+    const frames = copies * packetFrames;
+    const ownFrames = ("queueFramesOf" in medium && medium.queueFramesOf?.[node]) || 0;
+    const queueFrames = Math.max(ownFrames, grownQueueFrames(own.medium, packetFrames));
     return frames > queueFrames && Number.isFinite(frames) ? [{ node: nodes[node].name, frames, queueFrames }] : [];
   });
   if (overflows.length === 0) return [];

@@ -2,7 +2,7 @@
 
 import { aboutProtocol, type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { DTLS } from "../../../models/security/security-overhead.ts";
-import { countDatagramFrames, QUEUED_PACKETS } from "../../../sim/net/fragment-count.ts";
+import { countDatagramFrames, grownQueueFrames, QUEUED_PACKETS } from "../../../sim/net/fragment-count.ts";
 import { DATAGRAM_BYTES_MAX, MTU_BYTES } from "../../../sim/net/sixlowpan/fragmentation.ts";
 import { IPV6_HEADER_BYTES, UDP_HEADER_BYTES } from "../../../sim/net/sixlowpan/iphc.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
@@ -33,7 +33,7 @@ export function oversizedMessageWarnings(
   const frames = countFrames(packetBytes);
   const limitBytes = Math.max(medium.ipMtuBytes ?? MTU_BYTES, medium.payloadBytes);
   const isTooLong = packetBytes > limitBytes;
-  if (frames === 1 || (!isTooLong && frames <= medium.queueFrames)) return [];
+  if (frames === 1 || (!isTooLong && frames <= grownQueueFrames(medium, frames))) return [];
 
   const largestBytes = findRadio(world.medium.kind)?.parameters.mtu === undefined ? limitBytes : DATAGRAM_BYTES_MAX;
   const needs = `a message of about ${messageBytes} B needs an MTU of ${packetBytes} B and a queue of ${frames} frames`;

@@ -25,9 +25,12 @@ const RETRY_INTERVALS_MAX = 135;
 const LAST_FRAGMENT_US = 300_000_000;
 /** LoRa reports no outcome of an inaudible broadcast or uplink on a link that loses more than this share. */
 const UNREPORTED_LOSS = 0.5;
+/** These follow a gateway's fault, but only because the sender has not noticed it. */
+const UNNOTICED: readonly LossKind[] = ["gateway-down", "no-keys", "unknown-client"];
 /** A node drops these as it receives. Its other drops concern only what it sends. */
 const RECEIVER_DROPS: readonly LossKind[] = [
   "not-reassembled",
+  ...UNNOTICED,
   "not-aligned",
   "unknown-space",
   "suppressed",
@@ -370,7 +373,7 @@ export class MissJudge {
 
   /** Sessions and routes take time to return, so a fault with which a pair's silence began lasts until their next delivery. */
   #findAftermath(path: Path, { origin, at, atUs }: Miss, fate: MissCause): Judgement | undefined {
-    if (!this.#isRouted) return undefined;
+    if (!this.#isRouted || UNNOTICED.some((kind) => kind === fate)) return undefined;
     const { record, losses } = this.#run;
     const changesUs = [
       ...path.flatMap(([, to]) => losses.up.timesUs(to).slice(1)),

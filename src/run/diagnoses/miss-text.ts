@@ -22,6 +22,9 @@ const FAULT_PHRASES: { readonly [cause in MissCause]?: string } = {
   partition: "a cut of the links of",
 };
 
+const NOTICE_SOONER =
+  "A sender notices that only when an answer fails to come: see MQTT-SN's qos and keepAlive, and CoAP's confirmable.";
+
 export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
   "no-path": {
     clause: () => "no path of reliable links and relays leads to their receiver",
@@ -79,8 +82,23 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
     path: "faults",
     namedBy: ["relay-down", "no-subscriber", "guest-crashed"],
   },
+  "gateway-down": {
+    clause: () => "their senders kept addressing a gateway that was down",
+    path: "protocols.*",
+    advice: NOTICE_SOONER,
+  },
+  "no-keys": {
+    clause: (nodes) => `${nodes} lacked their senders' DTLS keys`,
+    path: "protocols.*",
+    advice: NOTICE_SOONER,
+  },
+  "unknown-client": {
+    clause: (nodes) => `${nodes} had no session for their senders`,
+    path: "protocols.*",
+    advice: NOTICE_SOONER,
+  },
   erased: {
-    clause: (nodes) => `outages of ${nodes} erased readings that waited in a batch`,
+    clause: (nodes) => `outages of ${nodes} erased readings that waited to be sent`,
     path: "protocols.*.batch",
   },
   backlog: { clause: () => "of a backlog: older messages were still arriving when they were due" },

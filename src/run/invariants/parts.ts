@@ -4,10 +4,10 @@
  */
 import type { Fact, Protocol } from "../../../sim/host.ts";
 import type { Verdict } from "../../../sim/node/assertions.ts";
-import type { Observer } from "../../../sim/observer.ts";
+import type { Observer, Publication } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
-import { isRepeat, probeFaults, repeatSamples } from "./probe.ts";
+import { isUpdate, probeFaults, repeatSamples } from "./probe.ts";
 import { areDecisive } from "./properties.ts";
 import { CONFIRMATIONS, MIN_MESSAGES, type WorldFactory } from "./recovery.ts";
 import type { Violations } from "./violation.ts";
@@ -70,9 +70,10 @@ class Outcomes implements Observer {
     else if (fact === "alignment-error" && error! < limit!) this.aligned.add(node);
   }
 
-  published(node: number, ordinal: number, timestampMs: number, _takenAtUs: number, atUs: number): void {
+  published(...[node, ordinal, timestampMs, , atUs, , , isHeartbeat]: Publication): void {
     const previous = this.#lastOrdinals.get(node);
-    if (atUs >= this.#fromUs && previous !== undefined && !isRepeat(ordinal, previous)) this.changes[node]++;
+    if (atUs >= this.#fromUs && previous !== undefined && isUpdate(ordinal, previous, isHeartbeat))
+      this.changes[node]++;
     this.#lastOrdinals.set(node, ordinal);
     this.#ordinals[node].set(timestampMs, ordinal);
   }

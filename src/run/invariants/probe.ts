@@ -58,7 +58,7 @@ export function repeatSamples(spec: WorldSpec, rounds: number): WorldSpec {
   return { ...spec, nodes, durationUs: rounds * durationUs };
 }
 
-/** Whether a message only repeats the sample of its node's previous one, as a heartbeat may. */
-export function isRepeat(ordinal: number, previous: number | undefined): boolean {
-  return ordinal !== NO_SAMPLE && ordinal === previous;
+/** Whether a message passed a filter: it is no heartbeat, and does not repeat the sample of its node's previous one. */
+export function isUpdate(ordinal: number, previous: number | undefined, isHeartbeat = false): boolean {
+  return !isHeartbeat && (ordinal === NO_SAMPLE || ordinal !== previous);
 }

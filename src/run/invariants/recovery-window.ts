@@ -4,11 +4,11 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import { destinationAddresses } from "../../../sim/destinations.ts";
 import type { SessionEvent } from "../../../sim/host.ts";
 import { type FrameOutcome, generalOutcome } from "../../../sim/net/frame-outcome.ts";
-import type { Observer } from "../../../sim/observer.ts";
+import type { Observer, Publication } from "../../../sim/observer.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { TimedCallback } from "../base/slices.ts";
 import { NOT_A_SUBSCRIBER } from "../site/subscribers.ts";
-import { isRepeat } from "./probe.ts";
+import { isUpdate } from "./probe.ts";
 
 /** A condition counts as lasting if it holds in each of so many parts of the window. Own choice: more than one exchange spans. */
 export const PARTS = [0, 1, 2, 3];
@@ -23,7 +23,7 @@ export class RecoveryWindow implements Observer {
   readonly connected = new Set<number>();
   /** Messages per node. */
   readonly messages: Uint32Array;
-  /** Those of them that do not just repeat a sample. */
+  /** Those of them that are no heartbeats. */
   readonly updates: Uint32Array;
   /** Whether a battery ran out, or a frame was dropped before it was sent, at any time of the run. */
   hasEmptyBattery = false;
@@ -82,16 +82,9 @@ export class RecoveryWindow implements Observer {
     if (event === "connected") this.connected.add(node);
   }
 
-  published(
-    node: number,
-    ordinal: number,
-    _timestampMs: number,
-    _takenAtUs: number,
-    atUs: number,
-    to?: readonly number[],
-  ): void {
+  published(...[node, ordinal, , , atUs, to, , isHeartbeat]: Publication): void {
     if (atUs >= this.#fromUs) this.messages[node]++;
-    if (atUs >= this.#fromUs && !isRepeat(ordinal, this.#lastOrdinals.get(node))) this.updates[node]++;
+    if (atUs >= this.#fromUs && isUpdate(ordinal, this.#lastOrdinals.get(node), isHeartbeat)) this.updates[node]++;
     this.#lastOrdinals.set(node, ordinal);
     if (to === undefined) return;
     this.#isAddressing[node] = 1;

@@ -117,8 +117,6 @@ export class RunRecord implements Recorder {
   private readonly heartbeatDeliveries = new NumberColumn();
   /** Per message, 1 for a heartbeat of either kind. */
   private readonly isHeartbeat = new NumberColumn();
-  /** The node that has announced its next message as a heartbeat, or {@link NONE}. */
-  private heartbeatSender = NONE;
   /** Of each delivered update, the latency before its publication; and that latency's totals by stage. */
   readonly encodingLatencyS = new NumberColumn();
   readonly stagesUs = { wakeUp: 0, compute: 0, load: 0, queueing: 0 };
@@ -252,8 +250,7 @@ export class RunRecord implements Recorder {
   }
 
   /**
-   * Latency counts from the sampling time on a sample's first publication. For a heartbeat, which repeats a sample with a new timestamp, it
-   * counts from publication.
+   * Latency counts from the sampling time on a sample's first publication. For a heartbeat it counts from publication.
    */
   published(
     node: number,
@@ -262,6 +259,8 @@ export class RunRecord implements Recorder {
     takenAtUs: number,
     atUs: number,
     to?: readonly number[],
+    _isUntimed?: boolean,
+    isAnnouncedHeartbeat = false,
   ): void {
     if (to !== undefined) {
       this.destinations[this.origin.length] = to;
@@ -278,9 +277,9 @@ export class RunRecord implements Recorder {
     this.publishedUs.push(atUs);
     const isRepeated = ordinal !== NO_SAMPLE && this.isRepeated(node, ordinal);
     if (isRepeated && atUs >= this.warmupUs) this.repeats++;
-    this.isHeartbeat.push(Number(isRepeated || this.heartbeatSender === node));
-    this.heartbeatSender = NONE;
-    const sinceUs = isRepeated ? atUs : takenAtUs;
+    const isHeartbeat = isRepeated || isAnnouncedHeartbeat;
+    this.isHeartbeat.push(Number(isHeartbeat));
+    const sinceUs = isHeartbeat ? atUs : takenAtUs;
     const processors = this.world?.processors;
     const workUs = Math.min(processors?.encodingUs(node) ?? 0, atUs - sinceUs);
     this.sinceUs.push(sinceUs);
@@ -520,8 +519,7 @@ export class RunRecord implements Recorder {
     this.supersededOrdinals[node].add(ordinal);
   }
 
-  sessionEvent(node: number, event: SessionEvent, atUs: number): void {
-    if (event === "heartbeat") this.heartbeatSender = node;
+  sessionEvent(_node: number, event: SessionEvent, atUs: number): void {
     if (atUs < this.warmupUs) return;
     if (event === "ping") this.pings++;
     if (event === "heartbeat") this.heartbeatSamples++;

@@ -59,7 +59,10 @@ const USES: { readonly [part in Exclude<ModelPart, KindPart>]: (settings: Settin
   "long-queue": ({ radio }) => {
     const model = findRadio(radio.kind);
     const usualFrames = Number(valueAt(model?.parameters, ["queue", "default"]));
-    return model?.hasShortQueue === true && hasSetting(radio, "queue", (frames) => Number(frames) > usualFrames);
+    return (
+      model?.parameters.queuePackets !== undefined &&
+      hasSetting(radio, "queue", (frames) => Number(frames) > usualFrames)
+    );
   },
   "uneven-readings": (settings) =>
     !USES.texts(settings) &&

@@ -123,7 +123,7 @@ it("explains that the sink was already in the alarm state", () => {
 });
 
 it("explains suppression by Resonance's threshold like that by a deadband", () => {
-  const sentences = storyOf(["protocols.resonance.threshold=0.3"], "resonance");
+  const sentences = storyOf(["protocols.resonance.threshold=0.3", "reporting.silence=off"], "resonance");
   expect(sentences[1]).toMatch(/^node-1 .*threshold.*0\.1979 ≤ 0\.3\b/);
 });
 

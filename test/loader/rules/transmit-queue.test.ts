@@ -1,9 +1,9 @@
 // A left-out IEEE 802.15.4 queue holds each row's longest packets, whatever makes them long.
 
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { stringify } from "yaml";
 import { scenarioOfProtocols } from "../../../src/scenario/network-overrides.ts";
-import { unequalSettingsField } from "../../../src/scenario/unequal-settings.ts";
+import { temporaryFolder } from "../../cli/temporary.ts";
 import { derivedScenarioOf, runDerived, runText, scenarioOf } from "../../support/scenarios.ts";
 
 const SITE = `duration: 40 min
@@ -20,10 +20,24 @@ const TRAFFIC = `${SITE}traffic: { kind: poisson, every: 2 min, size: 1000 B }\n
 const FLOATS = "kind: resonance, threshold: 5 °C, vector: float32";
 const BATCHED = "{ kind: mqtt-sn, batch: 5 min }";
 
-function queueOf(text: string, entry: string, set: readonly string[] = [], load = derivedScenarioOf): number {
-  const scenario = load(`${text}protocols: { row: ${entry} }`, set);
-  return (scenarioOfProtocols(scenario, ["row"]).settings.radio as { queue: number }).queue;
-}
+const LONG_DATAGRAMS = `import { decodeReading, defineProtocol, encodeReading } from "resonance-sim/protocol";
+export default defineProtocol({
+  summary: "Sends each sample in a datagram of 1,000 bytes.",
+  node: (host) => ({
+    onSample(block, index, takenAtUs) {
+      const timestampMs = Math.floor(takenAtUs / 1000);
+      const reading = encodeReading({ node: host.name, timestampMs, value: block.values[index], hopsLeft: 0 });
+      const datagram = new Uint8Array(1000);
+      datagram.set([reading.length, ...reading]);
+      host.published(block.firstOrdinal + index, timestampMs);
+      host.sendDatagram(datagram);
+    },
+    onDatagram(datagram) {
+      const { node, timestampMs, value } = decodeReading(datagram.subarray(1, 1 + datagram[0]));
+      host.deliver(node, timestampMs, value, 1);
+    },
+  }),
+});`;
 
 describe.each(["lpl", "tsch"])("packets of more than eight fragments (%s)", (listening) => {
   it.each([
@@ -50,48 +64,37 @@ it.each(["mqtt-sn", "coap"])("a relay has room for its children's batches: %s", 
   expect(deliveryRatio("radio.queue=8")).toBeLessThan(0.9);
 });
 
-describe("the derived queue", () => {
-  it.each(["mqtt", "mqtt-sn", "coap", "send-all"])("is the same for %s as for its rivals", (kind) => {
-    expect(queueOf(READINGS, `{ kind: ${kind}, batch: 10 min }`)).toBe(24);
-    expect(queueOf(TRAFFIC, kind)).toBe(40);
+describe("the queue's growth", () => {
+  const packetsOf = (set, load = derivedScenarioOf) =>
+    scenarioOfProtocols(load(`${READINGS}protocols: { row: ${BATCHED} }`, set), ["row"]).settings.radio.queuePackets;
+
+  it("is derived, also for a row with other settings of the radio", () =>
+    expect([[], ["protocols.row.radio.retries=2"]].map((set) => packetsOf(set))).toEqual([4, 4]));
+
+  it("yields to a written queue, and to a stored scenario", () => {
+    expect(packetsOf(["radio.queue=4"])).toBe(0);
+    expect(packetsOf(["protocols.row.radio.queue=5"])).toBe(0);
+    expect(packetsOf([], scenarioOf)).toBe(0);
   });
 
-  it.each(["mqtt", "coap", "{ kind: send-all, batch: 20 s }", "{ kind: resonance, threshold: 5 °C }"])(
-    "stays Contiki-NG's for short packets: %s",
-    (entry) => expect(queueOf(READINGS, entry)).toBe(8),
-  );
-
-  it("holds a window's samples, but not where only its label is sent", () => {
-    const text = `${SITE}sensor: bearing\nencoder: { kind: trained, model: model.json }\n`;
-    expect(queueOf(text, "send-all")).toBe(24);
-    expect(queueOf(text, "label-on-change")).toBe(8);
-    expect(queueOf(text, "{ kind: deadband, of: label, delta: 0.5 }")).toBe(8);
+  it("changes nothing for packets of one frame", () => {
+    const text = `${READINGS}protocols: [mqtt-sn]`;
+    const [left, written] = [[], ["radio.queue=8"]].map((set) => runDerived(text, set).protocols["mqtt-sn"].digest);
+    expect(left).toBe(written);
   });
 
-  it("yields to a written one, and to a stored scenario", () => {
-    expect(queueOf(READINGS, BATCHED, ["radio.queue=4"])).toBe(4);
-    expect(queueOf(READINGS, BATCHED, ["protocols.row.radio.queue=5"])).toBe(5);
-    expect(queueOf(READINGS, BATCHED, [], scenarioOf)).toBe(8);
+  it("serves a module's long datagrams too", () => {
+    const temporary = temporaryFolder();
+    onTestFinished(() => temporary.remove());
+    const from = temporary.write("long.mjs", LONG_DATAGRAMS);
+    const deliveryRatio = (...set) =>
+      runDerived(`${sensorText("1 min")}protocols: { row: { from: ${JSON.stringify(from)} } }`, set).protocols.row
+        .metrics.deliveryRatio;
+    expect(deliveryRatio()).toBeGreaterThan(0.8);
+    expect(deliveryRatio("radio.queue=8")).toBe(0);
   });
 
-  it("keeps a row's other settings of the radio", () => {
-    const { settings } = derivedScenarioOf(`${READINGS}protocols: { row: ${BATCHED} }`, [
-      "protocols.row.radio.retries=2",
-    ]);
-    expect(settings.protocols.row.radio).toEqual({ ...settings.radio, retries: 2, queue: 24 });
-  });
-
-  const text = `${READINGS}protocols: { single: mqtt-sn, batched: ${BATCHED} }`;
-
-  it("belongs to its row alone, and is no further difference between the rows", () => {
-    const { derived, settings } = derivedScenarioOf(text);
-    expect(derived.filter(({ path }) => path.endsWith(".queue"))).toMatchObject([
-      { path: "protocols.batched.radio.queue", value: 24 },
-    ]);
-    expect(Object.keys(unequalSettingsField(settings).unequalSettings!)).toEqual(["batch"]);
-    const written = derivedScenarioOf(text, ["protocols.batched.radio.queue=64"]).settings;
-    expect(Object.keys(unequalSettingsField(written).unequalSettings!)).toEqual(["batch", "radio"]);
-  });
+  const text = `${READINGS}protocols: { single: mqtt-sn, batched: { kind: mqtt-sn, batch: 5 min, radio: { retries: 2 } } }`;
 
   it("is written out, so that the stored scenario gives the same run", () => {
     const slow = ["radio.listening.interval=1 s"];

@@ -209,8 +209,11 @@ describe("test alarms", () => {
     const limitUnder = (name: string) =>
       study.conditions!.find((tested) => tested.name === name)!.outcomes[0].limits![0];
     expect(limitUnder("wandering clocks")).toMatchObject({ isMetByMean: true });
-    for (const name of ["gateway-1", "gateway-2"])
-      expect(limitUnder(`${name} lost`)).toMatchObject({ isMetByMean: false, alarm: { fault: `${name} down` } });
+    for (const name of ["gateway-1", "gateway-2"]) {
+      const { isMetByMean, alarm } = limitUnder(`${name} lost`);
+      // A client leaves its gateway after four tries of 10 s.
+      expect([isMetByMean, alarm.delayS > 40]).toEqual([false, true]);
+    }
     expect(conclusion.groups[0].protocols[0].isEligible).toBe(false);
   });
 

@@ -27,9 +27,10 @@ describe("the stored rows", () => {
     expect(share).toBeLessThan(0.1);
   });
 
-  it.each(["layout", "routing"])("give each %s at least a third of the rows", (factor) => {
-    for (const [level, { length }] of Map.groupBy(rows, (row) => row[factor]))
-      expect(length / rows.length, level).toBeGreaterThan(1 / 3);
+  it.each(["layout", "routing"])("give each %s at least two thirds of an equal share of the rows", (factor) => {
+    const levels = Map.groupBy(rows, (row) => row[factor]);
+    for (const [level, { length }] of levels)
+      expect((length * levels.size) / rows.length, level).toBeGreaterThan(2 / 3);
   });
 
   it("have a test file for each of their parts", () => {

@@ -25,6 +25,7 @@ topology: line
 sensor: { kind: csv, file: log.csv }
 audience: { alarm: { above: 5 } }
 protocols: { send-all: , deadband: { delta: 10 } }
+reporting: { silence: off }
 `;
 
 function protocolsOf(set = [], log = LOG, scenario = SCENARIO) {

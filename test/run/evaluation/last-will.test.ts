@@ -9,6 +9,7 @@ nodes: { count: 4, gateways: 1, placement: { kind: grid, spacing: 8 m, columns: 
 sensor: { kind: vibration, every: 60 s }
 battery: { kind: linear, capacity: 0.035 mAh }
 audience: all
+reporting: { silence: off }
 protocols:
   plain: { kind: mqtt-deadband, delta: 1000 Hz, keepAlive: 60 s }
   will: { kind: mqtt-deadband, delta: 1000 Hz, keepAlive: 60 s, will: "status/{node}" }

@@ -17,6 +17,7 @@ protocols:
   send-all:
   deadband: { delta: 3 Hz }
   heartbeat-only: { kind: deadband, delta: 1000 Hz, heartbeat: 1 min }
+  mute: { kind: deadband, delta: 1000 Hz, heartbeat: 1000 d }
   mqtt: { keepAlive: 1 min }
   mqtt-deadband: { delta: 3 Hz, keepAlive: 2 min }
   resonance: { threshold: 0.03, route: tree }
@@ -55,10 +56,14 @@ describe("estimate metrics of a simulated network", () => {
     expect(metricsOf("deadband").aoiS!.mean).toBeGreaterThan(metricsOf("send-all").aoiS!.mean);
     expect(metricsOf("deadband").missedEvents).toBe(0);
     expect(metricsOf("deadband").aoiiS!.max).toBeLessThan(0.1);
-    expect(metricsOf("heartbeat-only").missedEvents).toBeGreaterThanOrEqual(metricsOf("send-all").events! - 3);
-    // A heartbeat shows that the node is alive, but does not refresh the sample that it repeats.
-    expect(metricsOf("heartbeat-only").deliveries).toBeGreaterThan(100);
-    expect(metricsOf("heartbeat-only").aoiS!.max).toBeGreaterThan(3500);
+    expect(metricsOf("mute").missedEvents).toBeGreaterThanOrEqual(metricsOf("send-all").events! - 3);
+    expect(metricsOf("mute").aoiS!.max).toBeGreaterThan(3500);
+  });
+
+  it("a heartbeat refreshes the estimate, and so reveals some of the events that the deadband withholds", () => {
+    expect(metricsOf("heartbeat-only").aoiS!.max).toBeLessThan(71);
+    expect(metricsOf("heartbeat-only").missedEvents).toBeLessThan(metricsOf("mute").missedEvents!);
+    expect(metricsOf("heartbeat-only").missedEvents).toBeGreaterThan(0);
   });
 
   it("deaths are detected within each protocol's timeout, and dead nodes stop sampling", () => {

@@ -21,14 +21,23 @@ const COAP = "coap: { delta: 30 Hz }";
 const RESONANCE = "resonance: { threshold: 0.5 }";
 
 describe("updates and keep-alives", () => {
-  it.each([MQTT, MQTT_SN, "mqtt-sn: { delta: 30 Hz, qos: -1 }", COAP, "deadband: { delta: 30 Hz }", RESONANCE])(
-    "are one initial update per node, then one keep-alive per hour: %s",
-    (protocol) => {
-      const counts = (set: string[]) => Object.values(runText(quiet(protocol), set).protocols)[0].metrics;
-      expect(counts(["duration=302 min"])).toMatchObject({ updates: 4, keepAlives: 4 * 5 });
-      expect(counts(["warmup=150 min"])).toMatchObject({ updates: 0, keepAlives: 4 * 3 });
-    },
-  );
+  it.each([
+    MQTT,
+    "mqtt-sn: { delta: 30 Hz, qos: 1 }",
+    "mqtt-sn: { delta: 30 Hz, qos: -1 }",
+    COAP,
+    "deadband: { delta: 30 Hz }",
+    RESONANCE,
+  ])("are one initial update per node, then one keep-alive per hour: %s", (protocol) => {
+    const counts = (set: string[]) => Object.values(runText(quiet(protocol), set).protocols)[0].metrics;
+    expect(counts(["duration=302 min"])).toMatchObject({ updates: 4, keepAlives: 4 * 5 });
+    expect(counts(["warmup=150 min"])).toMatchObject({ updates: 0, keepAlives: 4 * 3 });
+  });
+
+  it("include MQTT-SN's pings at QoS 0, since no heartbeat is answered there", () => {
+    const { metrics } = runText(quiet(MQTT_SN), ["warmup=150 min"]).protocols["mqtt-sn"];
+    expect(metrics).toMatchObject({ updates: 0, keepAlives: 2 * 4 * 3 });
+  });
 });
 
 describe("the start-up warning", () => {

@@ -8,6 +8,7 @@ import { scenarioOf } from "../../support/scenarios.ts";
 // gateway, node-1, node-2, node-3. The readings are constant, so a node is quiet after its first message.
 const SITE = `
 duration: 2 h
+reporting: { silence: off }
 nodes: { count: 3, gateways: 1 }
 topology: { kind: line, gateway: first, link: { kind: ideal, latency: 5 ms } }
 sensor: { kind: episodes, every: 10 s, noise: 0.01, episode: { every: 1000 d, lasts: 20 min, magnitude: [20, 25] } }`;
@@ -105,7 +106,9 @@ describe.each(Object.entries(PROTOCOLS))("%s", (name, protocol) => {
   it("awaits a node that lost its session, if it has one", () => {
     const reboot = { who: "gateways", at: "30 min", for: "1 min" };
     expect(recover([reboot])).toEqual(hasSessions ? never(3) : NOTHING_LOST);
-    expect(recover([reboot, update("61 min", "all")])).toEqual(hasSessions ? within(1800, 1811) : NOTHING_LOST);
+    // MQTT's next message meets a reset. MQTT-SN's gateway discards it in silence, and at QoS 0 only a ping would tell.
+    const afterUpdate = { mqtt: within(1800, 1811), "mqtt-sn": never(3) }[name] ?? NOTHING_LOST;
+    expect(recover([reboot, update("61 min", "all")])).toEqual(afterUpdate);
     expect(recover([{ ...reboot, kind: "jammed" }])).toEqual(NOTHING_LOST);
     expect(recover([{ ...reboot, memory: "kept" }])).toEqual(name === "mqtt" ? never(3) : NOTHING_LOST);
   });
@@ -127,7 +130,7 @@ describe("a bug that a harmless fault sets off", () => {
 
   it.each([
     ["withholds an update", PROTOCOLS.tree, [wrap, update("40 min")], "onSample"],
-    ["stops the keep-alives", "mqtt-sn: { delta: 5, keepAlive: 5 min }", [wrap], "onTimer"],
+    ["stops the keep-alives", "mqtt-sn: { delta: 5, keepAlive: 5 min, qos: 0 }", [wrap], "onTimer"],
   ])("is found if it %s", (_, protocol, faults, handler) => {
     expect(simulate(protocol, faults, [], stall(handler))).toEqual(never(1));
     expect(simulate(protocol, faults)).toEqual(NOTHING_LOST);

@@ -12,7 +12,11 @@ const SEND_ALL = {
 };
 
 /** One protocol over links without loss. */
-const recovered = (faults: readonly object[], { protocol, settings, duration, sensor } = SEND_ALL) => {
+const recovered = (
+  faults: readonly object[],
+  { protocol, settings, duration, sensor } = SEND_ALL,
+  set: string[] = [],
+) => {
   const text = `
 title: Recovery
 duration: ${duration}
@@ -22,7 +26,7 @@ sensor: ${sensor}
 protocols: { ${protocol}: { ${settings} } }
 faults: ${JSON.stringify(faults)}
 expect: recovers within 1 min`;
-  const { protocols, expectations } = runText(text);
+  const { protocols, expectations } = runText(text, set);
   const { recoveryS, unheardAfterFaults } = protocols[protocol]!.metrics;
   return { recoveryS, unheardAfterFaults, isMet: expectations![0]!.isMet };
 };
@@ -64,7 +68,7 @@ describe("recovery", () => {
       expect(recoveryS).toBeLessThanOrEqual(3600);
       // Without keep-alives nothing arrives, and recovery is not assumed.
       if (protocol !== "mqtt-deadband") return;
-      const silent = recovered([reboot], { protocol, settings: "delta: 5, keepAlive: 0 s", ...quietSensor });
+      const silent = recovered([reboot], { protocol, settings: "delta: 5", ...quietSensor }, ["reporting.silence=off"]);
       expect(silent).toMatchObject({ recoveryS: null, unheardAfterFaults: 4 });
     },
   );

@@ -49,8 +49,7 @@ describe("an encoder that heartbeats hide", () => {
 it("counts a heartbeat that carries a new sample as no update", () => {
   const record = new RunRecord({ nodes: [{ name: "sink" }, { name: "a" }], subscribers: Int32Array.of(0, -1) });
   for (const ordinal of [1, 2, 3]) {
-    if (ordinal === 2) record.sessionEvent(1, "heartbeat", 0);
-    record.published(1, ordinal, ordinal, 0, 0);
+    record.published(1, ordinal, ordinal, 0, 0, undefined, false, ordinal === 2);
     record.delivered(0, "a", ordinal, 0, 1, ordinal * 1e6);
   }
   expect([...record.ofUpdates(record.latencyS)]).toEqual([1, 3]);

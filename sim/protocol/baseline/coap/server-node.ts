@@ -7,7 +7,7 @@
  */
 
 import { US_PER_DAY, US_PER_S } from "../../../../models/base/units.ts";
-import type { Host, PlainData } from "../../../host.ts";
+import type { Address, Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../framework/change-comparison.ts";
 import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { decodeReadings } from "../payload.ts";
@@ -34,11 +34,11 @@ export interface ServerSettings extends SampleReporterSettings, ContentSettings 
   /** Path of the resource, without a leading slash. */
   readonly path: string;
   readonly confirmable: boolean;
+  /** Without `confirmable`, a notification is confirmable once none has been acknowledged for this long. */
+  readonly confirmAfterUs: number;
   readonly queueReadings: number;
 }
 
-/** One notification a day must be confirmable (RFC 7641 §4.5). Our choice: one this close to the deadline is, which saves an extra one. */
-const CONFIRM_EARLY_US = 3_600_000_000;
 /** Spacing of non-confirmable notifications until an RTT is measured (RFC 7641 §4.5.1). */
 const INITIAL_RTT_US = 3_000_000;
 /** Round trips between two measurements under a backlog. Our choice, after libcoap, which confirms every 5th notification. */
@@ -50,6 +50,8 @@ interface ServerState {
   latest: Uint8Array | null;
   /** The observer's token, or `null`. */
   observer: Uint8Array | null;
+  /** The observer's address. Without one, messages go to the gateway that the node's route leads to. */
+  gateway: Address | null;
   /** Observe value of the last notification. */
   sequence: number;
   /** The reading in the outstanding message; `null` for a registration or when idle. */
@@ -80,6 +82,7 @@ const INITIAL_SERVER_STATE: ServerState = {
   nextId: 0,
   latest: null,
   observer: null,
+  gateway: null,
   sequence: 0,
   inFlight: null,
   sentUs: 0,
@@ -130,7 +133,7 @@ export class CoapServerNode extends ReportingNode {
     this.#exchange = new ConfirmableExchange(
       {
         random: () => host.random(),
-        send: (datagram) => host.sendDatagram!(datagram),
+        send: (datagram) => host.sendDatagram!(datagram, this.#state.gateway ?? undefined),
         startTimer: (delayUs) => {
           host.setTimer(SERVER_TIMERS.exchange, delayUs, "CoAP ACK timeout");
           host.expectAnswer?.(true);
@@ -170,11 +173,11 @@ export class CoapServerNode extends ReportingNode {
     this.host.note("malformed");
   }
 
-  onDatagram(datagram: Uint8Array): void {
+  onDatagram(datagram: Uint8Array, from: Address): void {
     const message = decodeMessage(datagram);
     if (message === undefined) this.host.note("malformed");
     else if (message.type === "ack" || message.type === "rst") this.#onAckOrReset(message);
-    else if (message.type === "con") this.#handleRequest(message);
+    else if (message.type === "con") this.#handleRequest(message, from);
   }
 
   override onTimer(timer: number): void {
@@ -222,7 +225,7 @@ export class CoapServerNode extends ReportingNode {
     }
     this.#state.lastNonId = id;
     this.#state.pausedUntilUs = nowUs + this.#state.rttUs;
-    this.#send(this.#notification("non", id, reading));
+    this.#send(this.#notification("non", id, reading), this.#state.gateway!);
     this.#sendNext();
   }
 
@@ -236,7 +239,7 @@ export class CoapServerNode extends ReportingNode {
   }
 
   #needsConfirmable(nowUs: number): boolean {
-    return this.#settings.confirmable || nowUs + CONFIRM_EARLY_US >= this.#state.confirmedUs + US_PER_DAY;
+    return this.#settings.confirmable || nowUs >= this.#state.confirmedUs + this.#settings.confirmAfterUs;
   }
 
   /**
@@ -297,12 +300,11 @@ export class CoapServerNode extends ReportingNode {
   /** Retransmissions are exhausted: drop the observer (RFC 7641 §4.5). */
   #giveUp(): void {
     this.host.note("given-up");
+    this.host.forgetKeys?.();
     const { inFlight } = this.#state;
     this.#state.inFlight = null;
-    if (inFlight !== null) {
-      this.#requeue(inFlight);
-      this.#dropObserver();
-    }
+    if (inFlight !== null) this.#requeue(inFlight);
+    this.#dropObserver();
     this.#registrationEnded(false);
   }
 
@@ -340,24 +342,29 @@ export class CoapServerNode extends ReportingNode {
 
   #dropObserver(): void {
     this.#state.observer = null;
+    this.#state.gateway = null;
     this.#state.isNotificationDue = false;
   }
 
-  #handleRequest(message: CoapMessage): void {
-    if (!isRequest(message.code)) this.#send(emptyMessage("rst", message.id));
-    else if (readUriPath(message) !== this.#settings.path)
-      this.#send(piggybackedResponse(message, { code: CODE.notFound }));
-    else if (message.code !== CODE.get) this.#send(piggybackedResponse(message, { code: CODE.methodNotAllowed }));
-    else if (this.#state.latest === null) this.#send(piggybackedResponse(message, { code: CODE.serviceUnavailable }));
-    else if (readUintOption(message, OPTION.observe) === 0) this.#observe(message);
-    else this.#send(piggybackedResponse(message, contentResponse(this.#settings, this.#state.latest)));
+  /** A response goes to the endpoint of the request (RFC 7252 §5.3.2). */
+  #handleRequest(message: CoapMessage, from: Address): void {
+    const respond = (response: Parameters<typeof piggybackedResponse>[1]): void =>
+      this.#send(piggybackedResponse(message, response), from);
+    if (!isRequest(message.code)) this.#send(emptyMessage("rst", message.id), from);
+    else if (readUriPath(message) !== this.#settings.path) respond({ code: CODE.notFound });
+    else if (message.code !== CODE.get) respond({ code: CODE.methodNotAllowed });
+    else if (this.#state.latest === null) respond({ code: CODE.serviceUnavailable });
+    else if (readUintOption(message, OPTION.observe) === 0) this.#observe(message, from);
+    else respond(contentResponse(this.#settings, this.#state.latest));
   }
 
-  #observe({ id, token }: CoapMessage): void {
+  /** The node has room for one observer, so the newest request replaces any other. */
+  #observe({ id, token }: CoapMessage, from: Address): void {
     const isRepeated = id === this.#state.lastRequestId;
     this.#state.lastRequestId = id;
     if (!this.isObserved) this.#state.confirmedUs = this.host.clockUs();
     this.#state.observer = token.slice();
+    this.#state.gateway = from;
     this.host.sessionEvent?.("connected");
     // An Observe request implies that the registration arrived.
     if (this.#exchange.isBusy && this.#state.inFlight === null) {
@@ -365,10 +372,10 @@ export class CoapServerNode extends ReportingNode {
       this.#registrationEnded(true);
     }
     if (!this.#needsConfirmable(this.host.clockUs())) {
-      this.#send(this.#notification("ack", id, this.#takeReading()));
+      this.#send(this.#notification("ack", id, this.#takeReading()), from);
     } else {
       // Use a separate confirmable response, since ACKs are not retransmitted (RFC 7252 §5.2.2).
-      this.#send(emptyMessage("ack", id));
+      this.#send(emptyMessage("ack", id), from);
       if (!isRepeated && !this.#exchange.isBusy) this.#state.isNotificationDue = true;
     }
     this.#sendNext();
@@ -380,7 +387,7 @@ export class CoapServerNode extends ReportingNode {
     return id;
   }
 
-  #send(message: CoapMessage): void {
-    this.host.sendDatagram!(encodeMessage(message));
+  #send(message: CoapMessage, to: Address): void {
+    this.host.sendDatagram!(encodeMessage(message), to);
   }
 }

@@ -1,12 +1,12 @@
 /**
  * An MQTT-SN client state machine, driven by packets and timers; all I/O goes through a {@link SnClientPort}.
  * One request is outstanding at a time (CONNECT, REGISTER, SUBSCRIBE, QoS 1 PUBLISH, PINGREQ, DISCONNECT). It is retransmitted until
- * answered; when retries run out, the gateway counts as lost. QoS 0 and −1 are fire-and-forget. If the gateway has dropped the session
- * (DISCONNECT, §6.12), the client reconnects and republishes its state, as with MQTT.
+ * answered; when retries run out, the gateway counts as lost. QoS 0 and −1 are fire-and-forget. A session belongs to the gateway that
+ * accepted it. Once that is lost, the client connects to the one that its route leads to, and republishes its state, as with MQTT.
  */
 
 import { US_PER_S } from "../../../../models/base/units.ts";
-import type { Host, PlainData, SessionEvent } from "../../../host.ts";
+import type { Address, Host, PlainData, SessionEvent } from "../../../host.ts";
 import { heartbeatDelayUs } from "../../semantic-filter/report-rate-limit.ts";
 import { hasWildcard } from "../mqtt/topic.ts";
 import { backoffUs } from "../reconnect-backoff.ts";
@@ -21,7 +21,10 @@ interface SnClientPort extends Pick<Host, "heartbeatDelayUs"> {
   clockUs(): number;
   /** A draw in [0, 1). */
   random(): number;
-  send(packet: SnPacket): void;
+  /** @param to default: the gateway that the node's route leads to */
+  send(packet: SnPacket, to?: Address): void;
+  /** See {@link Host.forgetKeys}. */
+  forgetKeys?(): void;
   startTimer(timer: SnTimer, delayUs: number): void;
   stopTimer(timer: SnTimer): void;
   /** The predefined ID of a topic other than the client's own. */
@@ -63,6 +66,8 @@ interface QueuedMessage {
 
 interface SessionState {
   phase: Phase;
+  /** The gateway that has accepted the session. */
+  gateway: Address | null;
   /** Connection attempts since the last session was lost. */
   attempts: number;
   request: PendingRequest | null;
@@ -83,6 +88,7 @@ const NO_TOPICS = {};
 
 const INITIAL_STATE: SessionState = {
   phase: "off",
+  gateway: null,
   attempts: 0,
   request: null,
   queue: [],
@@ -138,11 +144,13 @@ export class SnClient {
     else this.#onKeepAliveTimer();
   }
 
-  onPacket(packet: SnPacket): void {
+  onPacket(packet: SnPacket, from: Address): void {
+    // Another gateway's topic IDs mean other topics.
+    if ((this.#state.gateway ?? from) !== from) return;
     this.#extendPollTimeout(packet);
     switch (packet.cmd) {
       case "connack":
-        if (this.#completeRequest("connect")) this.#onConnack(packet.returnCode);
+        if (this.#completeRequest("connect")) this.#onConnack(packet.returnCode, from);
         else this.#renewSession();
         break;
       case "regack":
@@ -252,12 +260,13 @@ export class SnClient {
     this.#sendRequest({ cmd: "connect", clientId, durationS: Math.ceil(keepAliveUs / US_PER_S), cleanSession });
   }
 
-  #onConnack(returnCode: number): void {
+  #onConnack(returnCode: number, from: Address): void {
     if (returnCode !== RETURN_CODE.accepted) {
       this.#onSessionLost();
       return;
     }
     this.#state.phase = "active";
+    this.#state.gateway = from;
     const shouldRepublish = this.#state.attempts > 0 && this.#state.queue.length === 0;
     this.#state.attempts = 0;
     const { keepAliveUs } = this.#settings;
@@ -354,6 +363,7 @@ export class SnClient {
     if (this.#state.request === null) return;
     const { packet, retriesLeft } = this.#state.request;
     if (retriesLeft === 0) {
+      this.#port.forgetKeys?.();
       this.#onSessionLost();
       return;
     }
@@ -391,6 +401,7 @@ export class SnClient {
     this.#port.stopTimer(SN_TIMERS.keepAlive);
     this.#port.stopTimer(SN_TIMERS.reconnect);
     this.#state.phase = "off";
+    this.#state.gateway = null;
     this.#state.topicIds = NO_TOPICS;
     this.#state.subscribed = 0;
     this.#topics.clear();
@@ -402,8 +413,9 @@ export class SnClient {
   }
 
   #send(packet: SnPacket): void {
-    // QoS −1 does not count as keep-alive: it would not reveal a lost session.
-    if (packet.cmd !== "publish" || packet.qos >= 0) this.#state.lastSentUs = this.#port.clockUs();
-    this.#port.send(packet);
+    // An unacknowledged publication would not reveal a lost session, so it postpones no ping, as in RIOT's emCute (`emcute_run`).
+    if (packet.cmd !== "publish" || packet.qos > 0) this.#state.lastSentUs = this.#port.clockUs();
+    const hasSession = packet.cmd !== "publish" || packet.qos >= 0;
+    this.#port.send(packet, (hasSession ? this.#state.gateway : null) ?? undefined);
   }
 }

@@ -6,7 +6,6 @@ import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../.
 import { DEADBAND_FILTER, type ProtocolProfile } from "../../framework/protocol-profile.ts";
 import { batchNotes, everySampleHeartbeat } from "../batch.ts";
 import { withLorawanFallback } from "../lorawan/mqtt-over-lorawan.ts";
-import { longestReportBytes } from "../message-size.ts";
 import { encodeReadings, resolvePayloadFormat, typicalReading } from "../payload.ts";
 import { deadbandNotes } from "../report-rule.ts";
 import { REPEAT_PARAMETERS } from "../text-repeats.ts";
@@ -122,7 +121,6 @@ export const mqtt = defineProtocol({
   parameters: describe({ ...MQTT_PARAMETERS, only: ONLY_PARAMETER }),
   profile: MQTT_PROFILE,
   route: () => "ip",
-  longestMessageBytes: longestReportBytes,
   inactiveSettings: inactiveMqttSettings,
   misplacedKeys: {
     of: "use mqtt-deadband; mqtt sends every window",
@@ -153,7 +151,6 @@ export const mqttDeadband = defineProtocol({
   parameters: describe({ ...MQTT_PARAMETERS, delta: DELTA_PARAMETER, ...REPEAT_PARAMETERS, ...DEADBAND_PARAMETERS }),
   profile: { ...MQTT_PROFILE, filter: DEADBAND_FILTER },
   route: () => "ip",
-  longestMessageBytes: longestReportBytes,
   usage: deadbandUsage,
   inactiveSettings: inactiveMqttSettings,
   misplacedKeys: MISPLACED_MARGIN,

@@ -18,25 +18,36 @@ export function connectsPerMessage(
 export interface KeepAlivePlan {
   /** Idle time before a ping, which only the broker sees, µs; 0 for never. */
   readonly keepAliveUs: number;
-  /** Idle time before republishing the last reading, µs; `undefined` for never. */
+  /** Idle time before a heartbeat that carries a reading, µs; `undefined` for never. */
   readonly silenceUs: number | undefined;
 }
 
 interface KeepAliveSettings {
   readonly keepAlive: number | undefined;
   readonly will?: string;
+  /** The deadband, if any. */
+  readonly delta?: number | undefined;
   /** Set for clients that can connect per message. */
   readonly connection?: "kept" | "brief" | undefined;
 }
 
-/** Uses the configured keep-alive, or else `reporting.silence`. Without a will, remote subscribers need a repeated reading as heartbeat. */
+/**
+ * Uses the configured keep-alive, or else `reporting.silence`. A ping is then no heartbeat where a reading would correct what a deadband has
+ * withheld, as in other protocols, or where remote subscribers get no will.
+ */
 export function planKeepAlive(settings: KeepAliveSettings, context: ProtocolContext): KeepAlivePlan {
-  const { keepAlive, will = "off", connection } = settings;
+  const { keepAlive, will = "off", connection, delta } = settings;
   if (connectsPerMessage(connection, context)) return { keepAliveUs: 0, silenceUs: defaultHeartbeatUs(context) };
-  if (keepAlive !== undefined) return { keepAliveUs: keepAlive, silenceUs: undefined };
   const silenceUs = defaultHeartbeatUs(context);
-  if (silenceUs === undefined) return { keepAliveUs: 0, silenceUs };
-  const isBrokerEnough = context.audience === "sink" || will !== "off";
+  if (silenceUs === undefined) return { keepAliveUs: keepAlive ?? 0, silenceUs };
+  const withholdsReadings = delta !== undefined && context.texts === undefined && context.trafficBytes === undefined;
+  if (keepAlive !== undefined) {
+    // A heartbeat that is due at about the time of the ping comes first, and replaces it.
+    const isAlike = Math.abs(keepAlive - silenceUs) <= PING_AFTER_READING_US && keepAlive > PING_AFTER_READING_US;
+    const heartbeatUs = isAlike ? keepAlive - PING_AFTER_READING_US : silenceUs;
+    return { keepAliveUs: keepAlive, silenceUs: withholdsReadings ? heartbeatUs : undefined };
+  }
+  const isBrokerEnough = !withholdsReadings && (context.audience === "sink" || will !== "off");
   const keepAliveUs = Math.min(KEEP_ALIVE_MAX_US, isBrokerEnough ? silenceUs : silenceUs + PING_AFTER_READING_US);
   return { keepAliveUs, silenceUs: isBrokerEnough ? undefined : silenceUs };
 }

@@ -3,7 +3,7 @@
  * from a {@link Clock}.
  */
 import { US_PER_MS } from "../../../../models/base/units.ts";
-import type { Address, Fact, ProtocolNode, StreamId, Work } from "../../../../sim/host.ts";
+import type { Address, Fact, ProtocolNode, Sample, StreamId, Work } from "../../../../sim/host.ts";
 import type { MqttHost } from "../../../../sim/protocol/baseline/mqtt/build-protocol.ts";
 import type { ReportingHost } from "../../../../sim/protocol/resonance/handshake/handshake-port.ts";
 import type { Clock, ClockTimer } from "./clock/clock.ts";
@@ -39,6 +39,7 @@ export interface SocketHostOptions extends Pick<MqttHost, "mqtt"> {
   readonly random: () => number;
   /** The delay of the heartbeat after a message sent at this run time. Default: the interval. */
   readonly heartbeatDelayUs?: ((intervalUs: number, sentUs: number) => number) | undefined;
+  readonly latestSample?: () => Sample | undefined;
   /** Without it there are no neighbours, and frames are dropped. */
   readonly mesh?: Neighbourhood;
   /** Destination of streams. Default: this machine. `none` disables them. */
@@ -132,6 +133,10 @@ export class SocketHost implements ReportingHost, MqttHost {
   heartbeatDelayUs(intervalUs: number, idleUs = 0): number {
     const { heartbeatDelayUs, clock } = this.#options;
     return heartbeatDelayUs?.(intervalUs, clock.runUs() - idleUs) ?? intervalUs;
+  }
+
+  latestSample(): Sample | undefined {
+    return this.#options.latestSample?.();
   }
 
   neighbours(): readonly Address[] {

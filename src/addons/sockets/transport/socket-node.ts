@@ -1,7 +1,7 @@
 /** A mesh node on real sockets: owns its host and links, and feeds it samples from start to stop. */
 
 import { US_PER_MS } from "../../../../models/base/units.ts";
-import type { Address, Fact, Protocol } from "../../../../sim/host.ts";
+import type { Address, Fact, Protocol, Sample } from "../../../../sim/host.ts";
 import { formatSpaceMismatch } from "../../../../sim/protocol/resonance/handshake/handshake-port.ts";
 import type { ClockTimer } from "./clock/clock.ts";
 import type { Endpoint } from "./endpoint.ts";
@@ -13,6 +13,9 @@ import { UdpLinks } from "./udp/udp-links.ts";
 
 /** A node's samples in time order, as provided by a sensor model. */
 interface SampleSource {
+  /** Either is set if its samples are no readings. */
+  readonly texts?: unknown;
+  readonly traffic?: unknown;
   readonly count: number;
   /** Time of a sample since the start of the run. */
   timeUs(ordinal: number): number;
@@ -71,6 +74,7 @@ export class SocketNode {
   readonly #rejected: Map<RejectReason, number>;
   /** The pending boot or sample. */
   #timer: ClockTimer | undefined;
+  #latestSample: Sample | undefined;
   #lastNotice = "";
   #published = 0;
   #delivered = 0;
@@ -90,6 +94,7 @@ export class SocketNode {
       isLeaf,
       random,
       heartbeatDelayUs: plan.heartbeatDelayUs,
+      latestSample: () => this.#latestSample,
       mesh: { links, neighbours, nextHopToGateway },
       nameOf: (address) => plan.neighbours.find((neighbour) => neighbour.address === address)?.name,
       observer: this.#observer,
@@ -182,6 +187,8 @@ export class SocketNode {
     samples.read(ordinal, ordinal + 1, block.values, block.labels);
     const decide = () => {
       const takenAtUs = clock.localUsAt(samples.timeUs(ordinal));
+      if (samples.texts === undefined && samples.traffic === undefined)
+        this.#latestSample = { ordinal, value: block.values[0], label: block.labels[0] };
       this.host.dispatch((node) => {
         if (node.scanSamples(block, 0, 1) === 0) node.onSample(block, 0, takenAtUs);
       });

@@ -34,7 +34,7 @@ export const TRAFFIC_METRICS = {
     label: "dropped at their source",
     better: "less",
     isTotal: true,
-    doc: "messages that were due but dropped, because their node's queue was full, an outage `erased` their batch, or they were `replaced` while it was not aligned; those counted as `crowded-out` are also in `transmissions`",
+    doc: "messages that were due but dropped, because their node's queue was full, an outage `erased` them, or they were `replaced` while it was not aligned; those counted as `crowded-out` are also in `transmissions`",
     compute: ({ record }) => record.droppedAtSource.reduce((sum, dropped) => sum + dropped, record.crowdedOutAtSource),
     rows: [{ as: "count" }],
   }),

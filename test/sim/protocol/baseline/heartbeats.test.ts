@@ -60,11 +60,8 @@ describe("the heartbeat interval", () => {
       Object.entries(runText(QUIET, set).protocols).map(
         ([name, { metrics }]) => [name, metrics.transmissions] as const,
       );
-    // These send pings as heartbeats, which do not count as transmissions: only the two first readings do.
-    const pinging = ["mqtt-deadband", "mqtt-sn"];
     // Two nodes, each with its first reading and four hourly heartbeats.
-    for (const [name, transmissions] of sent([])) expect(transmissions, name).toBe(pinging.includes(name) ? 2 : 10);
-    // Pings reach only the broker, so with other subscribers the heartbeat is a repeated reading.
+    for (const [name, transmissions] of sent([])) expect(transmissions, name).toBe(10);
     // CoAP cannot reach other subscribers, so a plain deadband takes its place.
     const toAll = sent(["audience=all", "protocols.coap={ kind: deadband, delta: 900 Hz }"]);
     for (const [name, transmissions] of toAll) expect(transmissions, name).toBe(10);

@@ -288,7 +288,6 @@ export const latentStream = defineProtocol({
   parameters,
   profile: { transport: "v-streams", dissector: "resonance" },
   route: () => "tree",
-  longestMessageBytes: ({ frame }) => frame,
   inactiveSettings: ({ retransmit, transport }) => [
     [
       !retransmit && transport === "udp",

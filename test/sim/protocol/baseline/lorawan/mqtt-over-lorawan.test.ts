@@ -30,7 +30,7 @@ describe("MQTT on LoRa", () => {
     }
   });
 
-  it("has a note on the LoRaWAN mapping, and uses readings as heartbeats instead of pings", () => {
+  it("has a note on the LoRaWAN mapping, and sends no pings", () => {
     const reportTimes = { apartUs: 0, silenceUs: 3_600_000_000 };
     const heartbeatsIn = (context) =>
       deadband.heartbeats(settings, { ...context, reportTimes }).map((one) => one.carriedBy);
@@ -38,7 +38,7 @@ describe("MQTT on LoRa", () => {
     expect(deadband.notes(settings, onLora)[0]).toContain("LoRaWAN");
     expect(heartbeatsIn(onLora)).toEqual(["messages"]);
     expect(deadband.notes(settings, wired).join()).not.toContain("LoRaWAN");
-    expect(heartbeatsIn(wired)).toEqual(["connection"]);
+    expect(heartbeatsIn(wired)).toEqual(["messages", "connection"]);
   });
 
   it("has no last will", () => {

@@ -341,12 +341,10 @@ describe("an MQTT-SN client's keep-alive", () => {
     expect(bench.rests).toEqual([]);
   });
 
-  it("is postponed by a message of QoS 0", () => {
+  it("is not postponed by a message of QoS 0, which would not reveal a lost session", () => {
     const bench = registered();
     bench.nowUs += 25 * S;
     bench.publish();
-    expect(bench.expire("keepAlive")).toEqual([]);
-    expect(bench.timersUs).toEqual({ keepAlive: 25 * S });
     expect(bench.expire("keepAlive")).toEqual([PINGREQ]);
   });
 

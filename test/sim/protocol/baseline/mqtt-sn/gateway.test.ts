@@ -101,9 +101,9 @@ describe("a session at an MQTT-SN gateway", () => {
     expect(bench.receive(PINGREQ)).toEqual([PINGRESP]);
   });
 
-  it.each([RESUME, PINGREQ, register("x")])("must exist, or a $cmd is answered with DISCONNECT", (packet) => {
+  it.each([RESUME, PINGREQ, register("x")])("must exist, or a $cmd gets no answer", (packet) => {
     const bench = new Bench();
-    expect(bench.receive(packet)).toEqual([DISCONNECT]);
+    expect(bench.receive(packet)).toEqual([]);
     expect(bench.losses).toBe(0);
   });
 
@@ -138,7 +138,7 @@ describe("a session at an MQTT-SN gateway", () => {
     bench.nowUs += 1;
     expect(bench.publish()).toEqual([]);
     expect(bench.unsubscribedTopics).toEqual(["x"]);
-    expect(bench.receive(PINGREQ)).toEqual([DISCONNECT]);
+    expect(bench.receive(PINGREQ)).toEqual([]);
   });
 
   it("never expires with a keep-alive of 0", () => {
@@ -199,7 +199,7 @@ describe("an MQTT-SN gateway that receives messages", () => {
     { qos: 1, losses: 0 },
   ])("counts an unknown client's message as lost unless the client will repeat it: %j", ({ qos, losses }) => {
     const bench = new Bench();
-    expect(bench.receive(publishPacket({ qos }))).toEqual([DISCONNECT]);
+    expect(bench.receive(publishPacket({ qos }))).toEqual([]);
     expect(bench.losses).toBe(losses);
   });
 

@@ -267,8 +267,8 @@ describe("the settings of MQTT-SN", () => {
 
   it.each([
     { settings: {}, heartbeats: [everySample, ping(60)] },
-    { settings: { delta: 1 }, heartbeats: [ping(60)] },
-    { settings: { delta: 1, sleep: 300 * S }, heartbeats: [ping(300)] },
+    { settings: { delta: 1 }, heartbeats: [repeatedReading, ping(60)] },
+    { settings: { delta: 1, sleep: 300 * S }, heartbeats: [repeatedReading, ping(300)] },
     { settings: { delta: 1, qos: -1 }, heartbeats: [repeatedReading] },
   ])("guarantee the heartbeats that follow from $settings", ({ settings, heartbeats }) => {
     expect(ask("heartbeats", settings, { reportTimes })).toEqual(heartbeats);

@@ -8,6 +8,7 @@ import type { Observer } from "../../../sim/observer.ts";
 import { World } from "../../../sim/world.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { profileOf } from "../../scenario/protocol-profile.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { TimedCallback } from "../base/slices.ts";
 import { formatClock } from "../text/time-format.ts";
@@ -18,6 +19,7 @@ import { MessageChecker } from "./messages.ts";
 import { SpaceChecker } from "./one-space.ts";
 import { PartsChecker } from "./parts.ts";
 import { areDecisive, propertyFields, propertyWarnings } from "./properties.ts";
+import { ReadingChecker } from "./readings.ts";
 import { RecoveryChecker, type WorldFactory } from "./recovery.ts";
 import { ThroughputChecker } from "./throughput.ts";
 import { type CheckResult, RECOVERY_INVARIANTS, type Violation, Violations } from "./violation.ts";
@@ -26,6 +28,8 @@ import { Watchdog } from "./watchdog.ts";
 /** The checked protocol's place in its scenario. */
 interface CheckContext {
   readonly name?: string;
+  /** Its kind in the catalogue. Without one, it counts as built in. */
+  readonly kind?: string;
   /** Each node's subscriber index, or −1. Default: all nodes subscribe. */
   readonly members?: ArrayLike<number>;
   /** Those of the checked world. */
@@ -49,6 +53,7 @@ export class Invariants {
   readonly #dutyCycle: DutyCycleChecker;
   readonly #memory: MemoryChecker;
   readonly #throughput: ThroughputChecker;
+  readonly #readings: ReadingChecker;
   readonly #recovery: RecoveryChecker;
   readonly #parts: PartsChecker | undefined;
   readonly #spaces: SpaceChecker;
@@ -56,7 +61,7 @@ export class Invariants {
   #assertions: Assertions | undefined;
 
   constructor(spec: WorldSpec, protocol: Protocol, context: CheckContext = {}) {
-    const { name = "", members = [...spec.nodes.keys()], changes = [], check, buildStock } = context;
+    const { name = "", members = [...spec.nodes.keys()], changes = [], check, kind, buildStock } = context;
     const violations = new Violations(spec.nodes.map(({ name }) => name));
     this.#protocol = protocol;
     this.#hasRecoveryPhase = check?.recovery !== undefined;
@@ -65,6 +70,8 @@ export class Invariants {
     this.#dutyCycle = new DutyCycleChecker(violations);
     this.#memory = new MemoryChecker(violations);
     this.#throughput = new ThroughputChecker(spec);
+    const isUserCode = buildStock !== undefined || (kind !== undefined && profileOf(kind).isUserCode === true);
+    this.#readings = new ReadingChecker(spec, protocol, isUserCode, violations);
     this.#watchdog = new Watchdog(name, spec, check);
     const createWorld: WorldFactory = (control, observer, reseed, tested = protocol) => {
       const all = reseed === undefined ? changes : [...changes, reseed].sort((a, b) => a.atUs - b.atUs);
@@ -82,6 +89,7 @@ export class Invariants {
       this.#energy,
       this.#dutyCycle,
       this.#throughput,
+      this.#readings,
       this.#recovery.window,
       this.#spaces,
       ...(this.#parts?.observers ?? []),
@@ -93,6 +101,7 @@ export class Invariants {
   begin(world: World): void {
     this.#energy.begin(world);
     this.#dutyCycle.begin(world);
+    this.#readings.begin(world);
     this.#watchdog.watch(world);
     world.assertions = new Assertions(world, (kind, property, node, atUs, describe) =>
       this.#violations.add(kind, node, atUs, describe, property),
@@ -137,6 +146,7 @@ export class Invariants {
       return this.#recovery.end(world, this.#protocol, this.#violations);
     });
     const arePartsJudged = this.#watchdog.guard(() => this.#parts?.end(this.#violations));
+    const areReadingsJudged = this.#watchdog.guard(() => this.#readings.end());
     const isAllJudged = !hasMessages && this.#recovery.checked.has("traffic");
     if (obstacle !== undefined && this.#hasRecoveryPhase && !isAllJudged)
       warn(diagnose("recovery-unchecked", `recovery was not checked: ${obstacle}.`, { values: { obstacle } }));
@@ -172,6 +182,7 @@ export class Invariants {
       unchecked: [
         // Nothing enforces the limit below a protocol's own MAC; the run warns instead.
         ...(world.linkLayer.phy === undefined ? [] : (["duty-cycle"] as const)),
+        ...(areReadingsJudged ? [] : (["readings"] as const)),
         ...unjudged,
         ...(["always", "eventually"] as const).filter((kind) => !areDecisive(verdicts[kind])),
         ...(arePartsJudged ? [] : (["parts"] as const)),

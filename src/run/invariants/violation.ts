@@ -8,6 +8,7 @@ export const INVARIANTS = {
   unsent: "nothing is delivered that was not sent",
   twice: "nothing is delivered, or sent, twice",
   down: "nodes that are down neither send nor receive",
+  readings: "every reading is withheld, delivered, waiting, or lost for a reason",
   throughput: "throughput counts no more than was sent",
   energy: "batteries lose exactly the charge that their nodes draw",
   "duty-cycle": "no node exceeds its band's duty-cycle limit",

@@ -57,8 +57,9 @@ export function slowestAlarmSentences(decision: Decision): readonly string[] {
     return [`${isTest ? "A test" : "An"} alarm that lasts ${timeText(lastsS)} never arrives ${where}${cause}.`];
   }
   const isLimited = entries.some(({ limits }) => limits.some(({ decidedBy }) => decidedBy === ALARM_DELAY));
-  const sampling =
-    samplingS >= SAMPLING_SHARE * delayS ? `, of which ${timeText(samplingS)} is the wait for a sample` : "";
+  // A comparison without a question has many other sentences, and must fit a screen.
+  const isExplained = (decision.isAsked || !row) && samplingS >= SAMPLING_SHARE * delayS;
+  const sampling = isExplained ? `, of which ${timeText(samplingS)} is the wait for a sample` : "";
   const scope = isLimited ? "In this test, which is no bound, the" : "The";
   return [`${scope} slowest ${isTest ? "test " : ""}alarm takes ${timeText(delayS)} ${where}${cause || sampling}.`];
 }

@@ -61,7 +61,9 @@ describe("after the loss of one of two gateways", () => {
   });
 
   it("CoAP keeps notifying its observer until it asks for a confirmation", () => {
-    expect(outcomeOf("kind: coap", ...LOSS).causes).toEqual(["gateway-down"]);
+    const { facts, recoveryS } = outcomeOf("kind: coap", ...LOSS);
+    expect(facts["gateway-down"]).toBeGreaterThan(0);
+    expect(recoveryS).toBeLessThan(2100);
     expect(outcomeOf("kind: coap, confirmable: true", ...LOSS).settledDeliveryRatio).toBe(1);
   });
 });
@@ -93,8 +95,37 @@ describe.each(["none", "tls"])(
       "%s loses nothing with a gateway",
       (row) => {
         const faults = "faults=[{ who: gateway-1, at: 3 h, for: 1 h }, { who: gateway-2, at: 5 h }]";
-        expect(outcomeOf(row, ...FIELD, faults).settledDeliveryRatio).toBe(1);
+        expect(outcomeOf(row, ...FIELD, faults)).toMatchObject({ settledDeliveryRatio: 1, recoveryS: 0 });
       },
     );
   },
 );
+
+describe("messages that wait for a gateway", () => {
+  const outage = "{ who: gateways, at: 1 h, for: 15 min, memory: kept }";
+
+  it.each(["kind: mqtt, qos: 1", "kind: mqtt-sn, qos: 1", "kind: coap, confirmable: true"])(
+    "are lost only to their own node's reboot, which is named: %s",
+    (protocol) => {
+      const outcomeWith = (...faults) =>
+        outcomeOf(protocol, "routing=known", "nodes.count=1", "duration=2 h", `faults=[${faults}]`);
+      expect(outcomeWith(outage).settledDeliveryRatio).toBe(1);
+      const { facts, causes, settledDeliveries, settledDeliveryRatio } = outcomeWith(
+        outage,
+        "{ who: node-1, at: 74 min, for: 5 s }",
+      );
+      expect(causes).toEqual(["erased"]);
+      expect(facts["queue-erased"]).toBe(Math.round(settledDeliveries * (1 - settledDeliveryRatio)));
+    },
+  );
+});
+
+it("encrypted CoAP recovers about as fast whenever its gateway restarts", () => {
+  const pdrs = ["60 min", "66 min"].map(
+    (at) =>
+      outcomeOf("kind: coap", "security=tls", "nodes.count=16", `faults=[{ who: gateways, at: ${at}, for: 10 s }]`)
+        .settledDeliveryRatio,
+  );
+  // With confirmations in step, the first restart would cost 1 % and the second 12 %.
+  expect(Math.abs(pdrs[0] - pdrs[1])).toBeLessThan(0.04);
+});

@@ -50,6 +50,8 @@ const HEARTBEAT_TIMER = 10;
 
 export interface PayloadSink {
   hasRoom(): boolean;
+  /** See {@link ProtocolNode.queuedMessages}. */
+  queued?(): number;
   /** @param topic that of a destination; default: the node's own */
   publish(payload: Uint8Array, topic?: string): void;
 }
@@ -316,5 +318,9 @@ export abstract class ReportingNode<H extends Host = Host> extends BaseNode {
 
   pendingReadings(): number {
     return this.reporter.pendingReadings;
+  }
+
+  queuedMessages(): number {
+    return this.sink.queued?.() ?? 0;
   }
 }

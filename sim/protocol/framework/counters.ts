@@ -43,6 +43,7 @@ export const NETWORK_COUNTERS = {
   "gateway-down": "a datagram reached one gateway, but was addressed to another, which was down",
   "no-keys": "a datagram was dropped because its DTLS handshake was not complete, or its receiver lacked the keys",
   erased: "a reading still waited to be sent, as in a batch, when its node lost its memory, or died",
+  "queue-erased": "a published message was still in its protocol's queue when its node lost its memory, or died",
   "session-lost":
     "a message was dropped with its MQTT or MQTT-SN session or its CoAP observation, or an unacknowledged write with its TCP connection; MQTT writes a packet at a time, and a node may send a dropped message again",
 } as const satisfies Facts;

@@ -55,7 +55,7 @@ const DECISIVE_WASTE = 2 / 3;
 const CHANNELS = 16;
 
 export type MissCause =
-  | Exclude<LossKind, "crowded-out">
+  | Exclude<LossKind, "crowded-out" | "queue-erased">
   | "no-path"
   | "hop-limit"
   | "not-booted"
@@ -140,12 +140,27 @@ export class MissJudge {
 
   /** Finds the cause of one missing delivery. */
   judge(miss: Miss): Judgement {
-    if (miss.isErased) return { cause: "erased", nodes: [miss.origin] };
+    if (miss.isErased || this.#wasInErasedQueue(miss)) return { cause: "erased", nodes: [miss.origin] };
     const found = this.#judgePath(miss);
     if (found.cause !== "unknown") return found;
     const { world, record } = this.#run;
     this.#load ??= computeChannelLoad(world.spec, record.traffic)?.max ?? 0;
     return this.#load > CONGESTION_LOAD ? { cause: "congestion" } : found;
+  }
+
+  /** Whether a message was among the last that its origin published before an outage, as many as that erased from its queue. */
+  #wasInErasedQueue({ origin, atUs, message }: Miss): boolean {
+    const { losses, record } = this.#run;
+    const [downUs, upUs = Infinity] = losses.up.timesUs(origin).filter((us) => us > atUs);
+    if (message === undefined || downUs === undefined) return false;
+    const erased = losses.between(origin, origin, downUs, upUs).filter(({ kind }) => kind === "queue-erased").length;
+    // The readings of a batch are published at one instant, as one message.
+    const instantsUs = new Set([atUs]);
+    for (let next = message; next < record.origin.length && instantsUs.size <= erased; next++) {
+      if (record.publishedUs.at(next) > downUs) break;
+      if (record.origin.at(next) === origin) instantsUs.add(record.publishedUs.at(next));
+    }
+    return instantsUs.size <= erased;
   }
 
   #judgePath(miss: Miss): Judgement {
@@ -407,7 +422,7 @@ export class MissJudge {
     const between = (from: number, to: number) =>
       losses.between(from, to, miss.atUs, losses.wasted.endAfter(from, to, untilUs));
     const toJudgement = (kind: LossKind, node: number): Judgement => ({
-      cause: kind === "crowded-out" ? "overflow" : kind,
+      cause: kind === "crowded-out" ? "overflow" : kind === "queue-erased" ? "erased" : kind,
       nodes: [node],
     });
     const links = this.#findFrontier(path, miss);

@@ -23,7 +23,7 @@ const FAULT_PHRASES: { readonly [cause in MissCause]?: string } = {
 };
 
 const NOTICE_SOONER =
-  "A sender notices that only when an answer fails to come: see MQTT-SN's qos and keepAlive, and CoAP's confirmable.";
+  "A sender notices that only when an answer fails to come: for MQTT-SN, write qos: 1, or qos: 0 with a keepAlive of minutes; for CoAP, confirmable: true, or a maxAge of minutes.";
 
 export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
   "no-path": {
@@ -99,7 +99,7 @@ export const CAUSE_TEXTS: { readonly [cause in MissCause]: CauseText } = {
   },
   erased: {
     clause: (nodes) => `outages of ${nodes} erased readings that waited to be sent`,
-    path: "protocols.*.batch",
+    path: "faults",
   },
   backlog: { clause: () => "of a backlog: older messages were still arriving when they were due" },
   congestion: { clause: () => "the channel was overloaded", namedBy: ["congestion"] },

@@ -29,6 +29,8 @@ interface Source {
   /** Those of them that it has published or dropped. */
   left: number;
   newestOrdinal: number;
+  /** Whether it has published nothing since it was last handed a sample. */
+  mayHoldSample: boolean;
   /** When each of its messages was published, and their places in that list by timestamp. */
   readonly publishedUs: number[];
   readonly places: Map<number, number>;
@@ -53,7 +55,7 @@ export class ReadingChecker implements Observer {
     this.#violations = violations;
     this.#isUserCode = isUserCode;
     this.#sources = spec.nodes.map(() => ({
-      ...{ passed: 0, left: 0, newestOrdinal: NO_SAMPLE },
+      ...{ passed: 0, left: 0, newestOrdinal: NO_SAMPLE, mayHoldSample: false },
       ...{ publishedUs: [], places: new Map(), receipts: new Map() },
     }));
     this.#byName = new Map(spec.nodes.map(({ name }, node) => [name, this.#sources[node]]));
@@ -68,6 +70,7 @@ export class ReadingChecker implements Observer {
 
   sampleHandled(node: number, isOver: boolean, atUs: number): void {
     if (isOver) this.#sources[node].passed = Math.max(this.#sources[node].passed, this.#countKnown(node));
+    else this.#sources[node].mayHoldSample = true;
     this.#checkSource(node, atUs);
   }
 
@@ -89,6 +92,7 @@ export class ReadingChecker implements Observer {
     const source = this.#sources[node];
     if (ordinal > source.newestOrdinal && !isHeartbeat) source.left++;
     source.newestOrdinal = Math.max(source.newestOrdinal, ordinal);
+    source.mayHoldSample = false;
     if (isUntimed || source.places.has(timestampMs)) this.#followsMessages = false;
     if (to === undefined && this.#followsMessages) source.places.set(timestampMs, source.publishedUs.push(atUs) - 1);
   }
@@ -106,7 +110,10 @@ export class ReadingChecker implements Observer {
     if (outcome !== "received") this.#lostUntil(atUs);
   }
 
-  died(_node: number, atUs: number): void {
+  died(node: number, atUs: number): void {
+    // Unless a node reports its buffer, a sample that it has erased looks like one that its filter has withheld.
+    const isSilent = this.#world.protocolNode(node)?.pendingReadings === undefined;
+    if (this.#isUserCode && isSilent && this.#sources[node].mayHoldSample) this.#isAccounted = false;
     this.#lostUntil(atUs);
   }
 

@@ -235,7 +235,9 @@ export class RecoveryChecker {
         const subscriber = nodes.find(
           (_, other) => control.receiverOf(other, node) === Math.floor(key / nodes.length),
         )!;
-        what = `published ${run.messages[node]} messages ${this.#since()}; none arrived at ${subscriber.name}, although they do in a control run`;
+        const isAnyGateway = subscriber.isGateway && nodes.filter(({ isGateway }) => isGateway).length > 1;
+        const receiver = isAnyGateway ? "any gateway" : subscriber.name;
+        what = `published ${run.messages[node]} messages ${this.#since()}; none arrived at ${receiver}, although they do in a control run`;
       } else if (run.updates[node] === 0 && !(probed.has(node) && probes.probedRun().updates[node] > 0)) {
         if (!probed.has(node) || probes.probedControl().updates[node] < MIN_MESSAGES) {
           if (control.updates[node] > 0) this.#untested ??= node;

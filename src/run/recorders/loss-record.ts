@@ -24,6 +24,7 @@ const SYNONYMS = {
   "cell-full": [],
   "switch-full": [],
   "crowded-out": [],
+  "queue-erased": [],
   "duty-cycle": [],
   "not-routed": ["no-parent", "not-joined"],
   "not-synchronised": [],

@@ -21,6 +21,8 @@ function createLinkTest({ spec, kernel: { nowUs }, diedUs }: World, faults: read
 
 /** The nodes whose present route ends short of a gateway, or crosses a link that the severing `faults` have cut. */
 export function findUnrouted(world: World, faults: readonly WorldFault[]): number[] {
+  // Any gateway of a star receives, whatever the route.
+  if (world.medium.isStar) return [];
   const { nodes } = world.spec;
   const isCut = createLinkTest(world, faults);
   return [...nodes.keys()].filter((origin) => {

@@ -1,9 +1,12 @@
 // The invariant that every reading is accounted for, with faulty twins of the buffers and of the network.
 import * as fc from "fast-check";
 import { afterEach, expect, it, vi } from "vitest";
+import { parse } from "yaml";
 import { IpNetwork } from "../../../sim/net/ip-network.ts";
 import { ReportingNode } from "../../../sim/protocol/baseline/sample-reporter.ts";
+import { defineProtocol } from "../../../sim/protocol/custom/define-protocol.ts";
 import { World } from "../../../sim/world.ts";
+import { loadScenario, run } from "../../../src/index.ts";
 import { assertProperty, reach } from "../../support/properties.ts";
 import { runText } from "../../support/scenarios.ts";
 
@@ -64,4 +67,27 @@ it("is violated by a network that drops a datagram in silence", () => {
 it("is not checked for a node that does not report its buffer", () => {
   vi.spyOn(ReportingNode.prototype, "pendingReadings").mockReturnValue(0);
   expect(check("kind: mqtt-sn, batch: 10 min").verdict).toBe("unchecked");
+});
+
+it.each([
+  [true, [REBOOTS], false],
+  [false, [], false],
+  [false, [REBOOTS], true],
+])("for a module that reports its buffer: %s, with %j, counts as not checked: %s", (reports, set, isUnchecked) => {
+  const buffering = defineProtocol({
+    summary: "Publishes its readings in fives.",
+    node(host) {
+      const held = [];
+      return {
+        onSample(block, index, takenAtUs) {
+          if (held.push([block.firstOrdinal + index, Math.floor(takenAtUs / 1000)]) < 5) return;
+          for (const [ordinal, timestampMs] of held.splice(0)) host.published(ordinal, timestampMs);
+        },
+        ...(reports && { pendingReadings: () => held.length }),
+      };
+    },
+  });
+  const scenario = loadScenario(parse(SITE), { protocols: { buffering }, set });
+  const { unchecked } = run(scenario, { isChecked: true }).result.protocols.buffering;
+  expect(unchecked.includes("readings")).toBe(isUnchecked);
 });

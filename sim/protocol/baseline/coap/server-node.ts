@@ -36,6 +36,8 @@ export interface ServerSettings extends SampleReporterSettings, ContentSettings 
   readonly confirmable: boolean;
   /** Without `confirmable`, a notification is confirmable once none has been acknowledged for this long. */
   readonly confirmAfterUs: number;
+  /** Whether that time is short, to test the gateway. Its first period then has a random length, since nodes register together. */
+  readonly testsGateway: boolean;
   readonly queueReadings: number;
 }
 
@@ -118,6 +120,7 @@ export class CoapServerNode extends ReportingNode {
   readonly #state: ServerState;
   protected readonly sink: PayloadSink = {
     hasRoom: () => true,
+    queued: () => this.#queue.length + Number(this.#state.inFlight !== null),
     publish: (reading) => {
       this.#state.lastReportUs = this.host.clockUs();
       this.#enqueue(reading);
@@ -362,7 +365,11 @@ export class CoapServerNode extends ReportingNode {
   #observe({ id, token }: CoapMessage, from: Address): void {
     const isRepeated = id === this.#state.lastRequestId;
     this.#state.lastRequestId = id;
-    if (!this.isObserved) this.#state.confirmedUs = this.host.clockUs();
+    if (!this.isObserved) {
+      const { testsGateway, confirmAfterUs } = this.#settings;
+      this.#state.confirmedUs =
+        this.host.clockUs() - (testsGateway ? Math.floor(this.host.random() * confirmAfterUs) : 0);
+    }
     this.#state.observer = token.slice();
     this.#state.gateway = from;
     this.host.sessionEvent?.("connected");

@@ -67,8 +67,12 @@ export class ClassAMac {
     this.#state = { current: null, sent: 0, counter: 0, token: 0, ...saved, waiting: [...(saved?.waiting ?? [])] };
   }
 
+  get queued(): number {
+    return this.#state.waiting.length;
+  }
+
   get hasRoom(): boolean {
-    return this.#state.waiting.length < this.#settings.queueMessages;
+    return this.queued < this.#settings.queueMessages;
   }
 
   /**

@@ -121,8 +121,12 @@ export class SnClient {
     this.#topics = new Map(topics);
   }
 
+  get queued(): number {
+    return this.#state.queue.length;
+  }
+
   get hasRoom(): boolean {
-    return this.#state.queue.length < this.#settings.queueMessages;
+    return this.queued < this.#settings.queueMessages;
   }
 
   /** Connects, at boot or after a crash. A client that only publishes with QoS −1 never does. */

@@ -13,7 +13,9 @@ import {
 import type { WorldSpec } from "../world-spec.ts";
 import { copyCheckedState } from "./checked-state.ts";
 
-/** Larger networks are checked less often, so that the cost per callback does not grow with them. Own choice: above hunted networks. */
+/** The budget of work: so many states are copied for checks after every callback. Own choice: some seconds. */
+const CHECKED_STATES_MAX = 10_000_000;
+/** Beyond the budget, checks are left out so that a callback costs no more than among this many nodes. Own choice: above hunted networks. */
 const NODES_PER_CALLBACK = 32;
 /** Own choice: more names than this contain data. */
 const NAMES_MAX = 1000;
@@ -31,7 +33,10 @@ type Report = (kind: Failure, name: string, node: number, atUs: number, describe
 type Failure = PropertyKind | "crash";
 type PropertyKind = "always" | "eventually";
 
-/** An `eventually` is undecided if it missed no deadline, but was never true or is false at the end of the run. */
+/**
+ * An `eventually` is undecided if it missed no deadline, but was never true or is false at the end of the run. So is any property of `check`
+ * that is not certainly violated, if a check was left out.
+ */
 export type Verdict = "met" | "violated" | "undecided";
 
 /** The period in which an `eventually` is false. */
@@ -65,6 +70,8 @@ export class Assertions {
   /** Of each property that was reached, by name; final after {@link end}. */
   readonly verdicts = { always: new Map<string, Verdict>(), eventually: new Map<string, Verdict>() } as const;
   readonly report: Report;
+  /** When a check was first left out, if one was. */
+  firstSkippedUs: number | undefined;
   readonly #world: CheckedWorld;
   /** In order of their starts. */
   readonly #disturbances: readonly Disturbance[];
@@ -77,9 +84,14 @@ export class Assertions {
   #check: NetworkCheck | undefined;
   #lastNode = 0;
   #updates = 0;
+  #statesLeft: number;
+  #lastSkippedUs = -1;
+  /** The names of the `always` that `check` states. Those of a node are judged at each call, and so miss nothing. */
+  readonly #networkNames = new Set<string>();
   #isIdle = true;
 
-  constructor(world: CheckedWorld, report: Report) {
+  constructor(world: CheckedWorld, report: Report, statesMax = CHECKED_STATES_MAX) {
+    this.#statesLeft = statesMax;
     this.#world = world;
     this.report = report;
     this.#disturbances = (world.spec.faults ?? []).flatMap(listDisturbances).sort((a, b) => a.atUs - b.atUs);
@@ -113,11 +125,16 @@ export class Assertions {
   /** Records that a node's state has changed or that it went down, and checks the network. */
   update(node: number, check = this.#check): void {
     if (check === undefined) return;
-    const { spec, ledger } = this.#world;
+    const { spec, ledger, kernel } = this.#world;
     this.#isRunning[node] = ledger.isUp(node);
     this.#check = check;
     this.#lastNode = node;
-    if (++this.#updates % Math.ceil(spec.nodes.length / NODES_PER_CALLBACK) === 0) this.#evaluate();
+    if (this.#statesLeft > 0 || ++this.#updates % Math.ceil(spec.nodes.length / NODES_PER_CALLBACK) === 0)
+      this.#evaluate();
+    else {
+      this.#lastSkippedUs = kernel.nowUs;
+      this.firstSkippedUs ??= kernel.nowUs;
+    }
   }
 
   /** Checks the network if nothing else has since the last call. A state that reads the clock changes without a callback. */
@@ -130,6 +147,9 @@ export class Assertions {
   end(): void {
     this.#evaluate();
     for (const name of this.#waits.keys()) this.#judge("eventually", name, "undecided");
+    if (this.firstSkippedUs === undefined) return;
+    for (const name of this.#networkNames) this.#judge("always", name, "undecided");
+    for (const name of this.verdicts.eventually.keys()) this.#judge("eventually", name, "undecided");
   }
 
   #evaluate(): void {
@@ -138,8 +158,11 @@ export class Assertions {
     this.#waits = new Map();
     this.#nextDueUs = Number.POSITIVE_INFINITY;
     this.#isIdle = false;
-    this.#check(this.#takeStates(), {
+    const states = this.#takeStates();
+    this.#statesLeft -= states.length;
+    this.#check(states, {
       always: (name, condition) => {
+        this.#networkNames.add(name);
         if (!condition) this.#keepStates("always", name);
         this.always(this.#lastNode, name, condition);
       },
@@ -189,6 +212,8 @@ export class Assertions {
     }
     // Each period fails once.
     this.#waits.set(name, { ...wait, dueUs: Number.POSITIVE_INFINITY });
+    // It may have been true at a check that was left out.
+    if (this.#lastSkippedUs >= wait.sinceUs) return;
     this.#keepStates("eventually", name);
     this.#judge("eventually", name, "violated");
     const describe = () =>

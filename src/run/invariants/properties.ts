@@ -20,21 +20,28 @@ export function areDecisive(verdicts: readonly Verdict[]): boolean {
   return verdicts.includes("violated") || (verdicts.length > 0 && !verdicts.includes("undecided"));
 }
 
-/** Warns of each undecided `eventually`, and of each `sometimes` that was never true. */
-export function propertyWarnings({ verdicts, waits, timesTrue }: Assertions): Diagnostic[] {
-  const undecided = [...verdicts.eventually].filter(([, verdict]) => verdict === "undecided");
+/** Warns of each undecided property, and of each `sometimes` that was never true. */
+export function propertyWarnings({ verdicts, waits, timesTrue, firstSkippedUs }: Assertions): Diagnostic[] {
+  const undecided = Object.entries(verdicts).flatMap(([kind, byName]) =>
+    [...byName].flatMap(([name, verdict]) => (verdict === "undecided" ? { kind, name } : [])),
+  );
   const neverTrue = [...timesTrue].filter(([, times]) => times === 0);
+  const skipped = firstSkippedUs === undefined ? undefined : describeSkipping(firstSkippedUs);
   return [
-    ...undecided.map(([name]) => {
-      const wait = waits.get(name);
-      const text = `eventually(${JSON.stringify(name)}) is undecided: ${describeWait(wait)}`;
+    ...undecided.map(({ kind, name }) => {
+      const wait = kind === "eventually" ? waits.get(name) : undefined;
+      const text = `${kind}(${JSON.stringify(name)}) is undecided: ${skipped ?? describeWait(wait)}`;
       return diagnose("property-undecided", text, { values: { name, ...(wait?.excuse && { excuse: wait.excuse }) } });
     }),
     ...neverTrue.map(([name]) => {
-      const text = `sometimes(${JSON.stringify(name)}) was never true in this run. Try a longer run, faults or other seeds.`;
+      const text = `sometimes(${JSON.stringify(name)}) was never true in this run${skipped ? `, but ${skipped}` : ". Try a longer run, faults or other seeds."}`;
       return diagnose("never-true", text, { values: { name } });
     }),
   ];
+}
+
+function describeSkipping(firstSkippedUs: number): string {
+  return `from ${formatClock(firstSkippedUs)} on, check() did not run after every callback, since its budget of work was spent. End the run by then, use fewer nodes, or assert in the node, where nothing is left out.`;
 }
 
 function describeWait(wait: Wait | undefined): string {

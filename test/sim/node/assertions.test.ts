@@ -8,13 +8,15 @@ import { PLAIN, worldOf } from "../../support/worlds.ts";
 
 const S = 1e6;
 
-function outcomeOf(definition, { faults = [], nodes = 2, isChecked = true, ...recipe } = {}) {
+function outcomeOf(definition, { faults = [], nodes = 2, isChecked = true, statesMax = undefined, ...recipe } = {}) {
   const protocol = defineProtocol({ summary: "", ...definition }).build({}, {});
   const world = new World({ ...worldOf({ ...PLAIN, nodes, ...recipe }), durationUs: 100 * S, faults }, protocol);
   const failures = [];
   if (isChecked)
-    world.assertions = new Assertions(world, (kind, name, node, atUs) =>
-      failures.push({ kind, name, node, atS: atUs / S }),
+    world.assertions = new Assertions(
+      world,
+      (kind, name, node, atUs) => failures.push({ kind, name, node, atS: atUs / S }),
+      statesMax,
     );
   world.run();
   world.assertions?.end();
@@ -22,6 +24,7 @@ function outcomeOf(definition, { faults = [], nodes = 2, isChecked = true, ...re
   return {
     failures,
     verdicts,
+    always: Object.fromEntries(world.assertions?.verdicts.always ?? []),
     timesTrue: Object.fromEntries(world.assertions?.timesTrue ?? []),
     digest: world.digest.total(),
   };
@@ -125,16 +128,41 @@ describe("a network-wide check", () => {
     expect(outcomeOf({ node, check }).digest).toBe(outcomeOf({ node, check }, { isChecked: false }).digest);
   });
 
-  it("runs less often in large networks, but always at the end", () => {
-    let calls = 0;
-    const check = (nodes, { always }) => {
-      calls++;
-      always("none", countTrue(nodes) === 0);
-    };
-    const { failures } = outcomeOf({ node: togglingAt({ "node-7": [99] }), check }, { nodes: 320, samples: 0 });
-    // With 320 nodes, every tenth callback is checked: 32 of the boots, and then the final state.
-    expect(calls).toBe(33);
-    expect(failures).toEqual([{ kind: "always", name: "none", node: 7, atS: 100 }]);
+  const never = (nodes, { always, eventually }) => {
+    always("none", countTrue(nodes) === 0);
+    eventually("calm", countTrue(nodes) === 0, 10 * S);
+  };
+
+  it.each([8, 33, 96, 320])("finds a brief violation among %i nodes", (nodes) => {
+    const { failures } = outcomeOf(
+      { node: togglingAt({ "node-7": [50, 50.005] }), check: never },
+      { nodes, samples: 0 },
+    );
+    expect(failures).toEqual([{ kind: "always", name: "none", node: 7, atS: 50 }]);
+  });
+
+  describe("beyond its budget", () => {
+    const outcomeWith = (timesS, nodes = 320) =>
+      outcomeOf({ node: togglingAt({ "node-7": timesS }), check: never }, { nodes, samples: 0, statesMax: 100 });
+
+    it.each([[[]], [[50, 50.005]]])("never calls a property met, if a node toggles at %j", (timesS) => {
+      expect(outcomeWith(timesS)).toMatchObject({ always: { none: "undecided" }, verdicts: { calm: "undecided" } });
+    });
+
+    it("still reports a false always, at the latest at the end", () => {
+      expect(outcomeWith([99]).failures).toEqual([{ kind: "always", name: "none", node: 7, atS: 100 }]);
+    });
+
+    it("reports no missed deadline if the property may have been true in between", () => {
+      const flickering = Array.from({ length: 61 }, (_, i) => 20 + i);
+      const { failures, verdicts } = outcomeWith(flickering);
+      expect(failures.filter(({ kind }) => kind === "eventually")).toEqual([]);
+      expect(verdicts).toEqual({ calm: "undecided" });
+    });
+
+    it("leaves nothing out in a small network", () => {
+      expect(outcomeWith([], 30)).toMatchObject({ always: { none: "met" }, verdicts: { calm: "met" } });
+    });
   });
 
   it("needs snapshots", () => {

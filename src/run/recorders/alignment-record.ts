@@ -21,7 +21,9 @@ export class AlignmentRecord implements Observer {
   isUsed = false;
   /** Time at which the network was first aligned, or NaN. */
   alignedUs = Number.NaN;
-  /** When the first and the last new chunk of anchors arrived until then; 0 if none did. */
+  /** The same for each node. */
+  readonly firstAlignedUs: Float64Array;
+  /** When the first and the last new chunk of anchors arrived until the network was aligned; 0 if none did. */
   firstChunkUs = 0;
   lastChunkUs = 0;
   /** Cosine error of each node's rotation; NaN where it has none. */
@@ -47,6 +49,7 @@ export class AlignmentRecord implements Observer {
   /** @param gateways these define the common space and are not counted */
   constructor(nodes: number, gateways: ReadonlySet<number>) {
     this.errors = new Float64Array(nodes).fill(Number.NaN);
+    this.firstAlignedUs = new Float64Array(nodes).fill(Number.NaN);
     this.isAligned = new Uint8Array(nodes);
     this.spaces = new Uint32Array(nodes);
     this.isUp = new Uint8Array(nodes);
@@ -72,6 +75,7 @@ export class AlignmentRecord implements Observer {
     } else if (fact === "alignment-error") {
       if (!this.firstMapUs.has(node)) this.firstMapUs.set(node, atUs);
       this.set(node, error!, error! < limit!);
+      if (error! < limit! && Number.isNaN(this.firstAlignedUs[node])) this.firstAlignedUs[node] = atUs;
       this.checkAligned(atUs);
     }
   }

@@ -54,7 +54,9 @@ export class CoherenceRecord implements Recorder {
   readonly snapshots: PhaseSnapshot[] = [];
   /** Time at which the network first locked, or NaN. */
   lockedUs = Number.NaN;
-  /** Evenly spaced samples since then, and since the warm-up. */
+  /** The same for each node, in its own view. */
+  readonly firstLockedUs: Float64Array;
+  /** Evenly spaced samples since the network locked, and since the warm-up. */
   jitterSamples: JitterSample[] = [];
   /** Whether enough nodes have considered themselves locked, but only while neighbours kept different phases. */
   staysSplit = false;
@@ -81,6 +83,7 @@ export class CoherenceRecord implements Recorder {
    */
   constructor(nodes: number, isSplit: (atUs: number) => boolean = () => false) {
     this.isSplit = isSplit;
+    this.firstLockedUs = new Float64Array(nodes).fill(Number.NaN);
     this.beatUs = new Float64Array(nodes);
     this.periodUs = new Float64Array(nodes).fill(NO_PERIOD);
     this.isLocked = new Uint8Array(nodes);
@@ -102,6 +105,7 @@ export class CoherenceRecord implements Recorder {
     this.beatUs[node] = beatUs;
     this.periodUs[node] = periodUs;
     this.setLocked(node, guardUs === undefined ? 0 : 1);
+    if (guardUs !== undefined && Number.isNaN(this.firstLockedUs[node])) this.firstLockedUs[node] = atUs;
     if (Number.isNaN(this.lockedUs) && this.lockedCount >= LOCKED_SHARE * this.alive) {
       this.staysSplit = this.isSplit(atUs);
       if (!this.staysSplit) this.lockedUs = atUs;

@@ -20,6 +20,7 @@ import { EstimateRecord, type RecordedUpdates } from "../recorders/estimate-reco
 import type { CoherenceRecord } from "../recorders/phase-coherence.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import type { BuiltScenario } from "../setup/build.ts";
+import { buildLinksTable } from "./links-table.ts";
 import { buildPositionsTable } from "./positions-table.ts";
 import { batteryShareLeft, hopsToGateway, RunCollector } from "./run-collector.ts";
 import { appendStateRows, buildSignalTable, type SignalExcerpt, selectExcerpt } from "./state-tables.ts";
@@ -188,7 +189,7 @@ export class Tabulation {
   private addNodes(
     protocol: string,
     world: World,
-    { record, collector, evaluation, lifetimes, totals }: RunObservations,
+    { record, collector, evaluation, lifetimes, totals, alignment, coherence }: RunObservations,
   ): void {
     const { positions, floorHeightM } = this.built;
     const hops = hopsToGateway(world);
@@ -228,6 +229,8 @@ export class Tabulation {
         meanCurrentA: consumption === undefined ? Number.NaN : steadyCurrentA(consumption),
         batteryLeft: batteryShareLeft(world, node),
         diedS: nanIfNever(world.diedUs[node]) / US_PER_S,
+        alignedS: alignment.firstAlignedUs[node] / US_PER_S,
+        lockedS: coherence.firstLockedUs[node] / US_PER_S,
         events: evaluation.events[node],
         missedEvents: evaluation.missedEvents[node],
         falseAlarms: evaluation.falseAlarms[node],
@@ -312,25 +315,4 @@ function valueAt(sensor: NonNullable<NodeSpec["sensor"]>, ordinal: number): numb
   const value = new Float64Array(1);
   sensor.read(ordinal, ordinal + 1, value, new Uint8Array(1));
   return value[0];
-}
-
-/** Larger networks list only routing-tree links, since a denser map is unreadable. */
-export const EVERY_LINK_MAX = 50_000;
-
-/** Ordered by sender. */
-function buildLinksTable(world: World): Table<"links"> {
-  const { medium } = world;
-  const { nodes } = world.spec;
-  const table = new TableBuilder("links");
-  const parents = nodes.map((_, node) => world.network.nextHopToGateway(node));
-  const links = nodes.reduce((sum, _, node) => sum + medium.receiverCount(node), 0);
-  const listsAll = links <= EVERY_LINK_MAX;
-  for (let from = 0; from < nodes.length; from++) {
-    medium.eachReceiver(from, (to, link) => {
-      const isRoute = parents[from] === to || parents[to] === from;
-      if (!listsAll && !isRoute) return;
-      table.push({ from: nodes[from].name, to: nodes[to].name, isRoute, rssiDbm: medium.receivedDbm(link) });
-    });
-  }
-  return table.table();
 }

@@ -100,6 +100,14 @@ const nodes = {
     ...required("text", "Its next hop in the routing tree at the end of the run; empty where there is none."),
     isLater: true,
   },
+  alignedS: {
+    ...optional("number", "When its space was first aligned; undefined for gateways, and if it never was.", "s"),
+    isLater: true,
+  },
+  lockedS: {
+    ...optional("number", "When it first considered its phase locked; undefined if it never did.", "s"),
+    isLater: true,
+  },
 } as const satisfies Columns;
 
 /** Per protocol and interval of the run: 200 intervals of equal width; fewer above 5,000 nodes. */
@@ -154,7 +162,7 @@ const events = {
   delayS: optional("number", "From its start to its detection; undefined where it was missed.", "s"),
 } as const satisfies Columns;
 
-/** For text sensors: the events that the texts report, per protocol. */
+/** For text sensors: the events that the texts report, per protocol, of as many whole nodes as fit 10,000 rows. */
 const heard = {
   protocol,
   node,
@@ -197,8 +205,8 @@ const sends = {
 } as const satisfies Columns;
 
 /**
- * Connectivity, the same for every protocol: a topology's edges, or every receiver that can lock on to the sender, once per direction.
- * Networks of more than 50,000 links list only those of the routing tree.
+ * The usable links, once per direction: a topology's edges, or the pairs of radios that receive half of the longest frames both ways.
+ * Weaker links are listed if a route uses them. Beyond 500,000 usable links, only the routes are, and the result has the note `table-truncated`.
  */
 const links = {
   from: required("text", "A node's name."),

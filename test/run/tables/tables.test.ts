@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import type { Metrics } from "../../../src/run/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { EVERY_LINK_MAX, intervalsFor } from "../../../src/run/tables/run-tables.ts";
+import { intervalsFor } from "../../../src/run/tables/run-tables.ts";
 import type { RunTables } from "../../../src/run/tables/table-schemas.ts";
 import { outputOfShipped, scenarioOf } from "../../support/scenarios.ts";
 
@@ -172,7 +172,7 @@ describe("the tables", () => {
     expect(outputOfShipped("battery-hall", SHORT).result).toEqual(hall.result);
   });
 
-  it("list only route links in very dense networks", () => {
+  it("list only the routes beyond the limit of links, and say so", () => {
     const crowd = (count: number) => `title: A crowd
 duration: 1 s
 nodes: { count: ${count}, gateways: 1 }
@@ -180,14 +180,18 @@ topology: { kind: random-geometric, radius: 1.4142 }
 sensor: { kind: vibration }
 protocols: { deadband: { delta: 10 Hz } }
 `;
-    const linksOf = (count: number) => run(scenarioOf(crowd(count)), () => "", { tables: true }).tables!.links;
+    const linksOf = (count: number) => {
+      const { tables, result } = run(scenarioOf(crowd(count)), () => "", { tables: true });
+      return { ...tables!.links, isTruncated: result.diagnostics.some(({ code }) => code === "table-truncated") };
+    };
     const few = linksOf(20);
     // With the gateway, 21 nodes that all reach each other; each of the 20 routes is listed in both directions.
     expect(few.from).toHaveLength(21 * 20);
     expect(few.isRoute.reduce((sum, is) => sum + is)).toBe(40);
-    const many = linksOf(230);
-    expect(231 * 230).toBeGreaterThan(EVERY_LINK_MAX);
-    expect(many.from.length).toBe(460);
+    expect(few.isTruncated).toBe(false);
+    // 708 · 707 links are just beyond 500,000.
+    const many = linksOf(707);
+    expect([many.from.length, many.isTruncated]).toEqual([2 * 707, true]);
     expect(Math.min(...many.isRoute)).toBe(1);
   });
 

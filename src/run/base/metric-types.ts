@@ -156,7 +156,7 @@ export interface MetricValueTypes {
   /** Offered load as a share of the run: mean over nodes, and maximum. */
   readonly load: Pick<Quantiles, "mean" | "max">;
   /** A cumulative distribution of shares, at each tenth. */
-  readonly tenths: { readonly [part in `below${(typeof TENTHS)[number]}`]: number };
+  readonly tenths: { readonly [part in `below${(typeof TENTHS)[number]}` | "all"]: number };
   readonly interval: { readonly low: number; readonly high: number };
   readonly onAir: { readonly frames: number; readonly bytes: number; readonly airtimeS: number };
 }

@@ -23,15 +23,17 @@ export interface Throughput {
 function computeReach(record: RunRecord): Throughput["reach"] {
   const below = TENTHS.map(() => 0);
   let messages = 0;
+  let complete = 0;
   for (let message = record.warmupMessages; message < record.origin.length; message++) {
     const subscribers = record.expectedOf(message);
     if (subscribers < 2) continue;
     messages++;
     const reached = record.receiverCount(message);
+    if (reached >= subscribers) complete++;
     for (const [i, percent] of TENTHS.entries()) if (100 * reached < percent * subscribers) below[i]++;
   }
   const shares = TENTHS.map((percent, i) => [`below${percent}`, below[i] / messages]);
-  return messages === 0 ? null : Object.fromEntries(shares);
+  return messages === 0 ? null : { ...Object.fromEntries(shares), all: complete / messages };
 }
 
 /** Jain's fairness index (Jain, Chiu and Hawe, DEC-TR-301, 1984); `null` if all shares are 0. */

@@ -28,8 +28,9 @@ export const table: number = renderTable({} as never);
 export const seedOf = (manifest: Manifest): number => manifest.seed;
 `;
 
-/** The property-based test and the first two programs of the library's guide. */
-const [GUIDE_TEST, SWEEP_SAMPLE, SAMPLE] = read("docs/guides/library.md").match(/(?<=^```ts\n)[\s\S]*?(?=^```)/gm)!;
+/** The property-based tests and the first two programs of the library's guide. */
+const [GUIDE_TEST, COPIES_TEST, SWEEP_SAMPLE, SAMPLE] =
+  read("docs/guides/library.md").match(/(?<=^```ts\n)[\s\S]*?(?=^```)/gm)!;
 
 /** The tutorial's scenario and its property-based test. */
 const [WAREHOUSE, WAREHOUSE_TEST] = ["yml", "ts"].map(
@@ -157,6 +158,21 @@ describe("the library installed as a package", () => {
     };
     expect(outcomeOf(seeded)).toMatchObject({ status: 0, stdout: expect.stringMatching(/ pass 1\n/) });
     expect(outcomeOf(seeded.replace('"flood", ttl,', '"flood", ttl: ttl + 1,'))).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining("Counterexample"),
+    });
+  });
+
+  it("passes the guide's law of copies, which fails if a protocol keeps an address in one byte", () => {
+    const relay = codeBlocks(read("docs/guides/custom-protocols.md")).find(({ language }) => language === "ts")!.text;
+    const outcomeOf = (module: string) => {
+      writeFileSync(join(folder, "relay.mts"), module);
+      const program = COPIES_TEST.replace("my-gossip.ts", "relay.mts").replace("numRuns: 3", "numRuns: 1, seed: 1");
+      writeFileSync(join(folder, "copies.test.mts"), program);
+      return node(folder, "--test", "copies.test.mts");
+    };
+    expect(outcomeOf(relay)).toMatchObject({ status: 0, stdout: expect.stringMatching(/ pass 1\n/) });
+    expect(outcomeOf(relay.replace("host.send(next,", "host.send(next & 255,"))).toMatchObject({
       status: 1,
       stdout: expect.stringContaining("Counterexample"),
     });

@@ -9,7 +9,6 @@ import type { Interval } from "../statistics/confidence-sequence.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./expected-metric.ts";
 import type { ComparisonOperator, Expectation } from "./parse-expectation.ts";
 import { BEST, subtractReference } from "./parse-reference.ts";
-import { qualifyBySample, type SubscriberSample } from "./sampled-subscribers.ts";
 import { findLackingMultiple } from "./short-runs.ts";
 
 /** Whether a value satisfies a comparison with a limit. */
@@ -93,16 +92,14 @@ export function appliesTo({ about, reference }: Pick<Expectation, "about" | "ref
 export function checkExpectations(
   expectations: readonly Expectation[],
   protocols: RunsByName,
-  sample: SubscriberSample = { slots: 1, members: 1 },
 ): readonly CheckedExpectation[] {
   return expectations.flatMap((expectation) => {
     const { text, limit, unit } = expectation;
     const names = Object.keys(protocols).filter((name) => appliesTo(expectation, name));
     if (names.length === 0) return [];
-    const values = names.map((name) => {
-      const found = evaluateExpectation(expectation, protocols[name].metrics, protocols);
-      return [name, qualifyBySample(found, expectation, sample)] as const;
-    });
+    const values = names.map(
+      (name) => [name, evaluateExpectation(expectation, protocols[name].metrics, protocols)] as const,
+    );
     const isMet = values.every(([, value]) => value.isMet);
     return [{ text, isMet, limit, unit: unit.word, protocols: Object.fromEntries(values) }];
   });

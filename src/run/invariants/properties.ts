@@ -1,6 +1,7 @@
 /** Sums up a protocol's own assertions at the end of a checked run. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { formatInUnit } from "../../../models/base/durations.ts";
 import type { Assertions, Verdict, Wait } from "../../../sim/node/assertions.ts";
 import { formatClock } from "../text/time-format.ts";
 import type { CheckResult } from "./violation.ts";
@@ -30,7 +31,9 @@ export function propertyWarnings({ verdicts, waits, timesTrue, firstSkippedUs }:
   return [
     ...undecided.map(({ kind, name }) => {
       const wait = kind === "eventually" ? waits.get(name) : undefined;
-      const text = `${kind}(${JSON.stringify(name)}) is undecided: ${skipped ?? describeWait(wait)}`;
+      const isOverdue = wait?.dueUs === Number.POSITIVE_INFINITY;
+      const overdue = isOverdue ? `each check from ${formatClock(wait.sinceUs)} on found it false, but ` : "";
+      const text = `${kind}(${JSON.stringify(name)}) is undecided: ${skipped ? overdue + skipped : describeWait(wait)}`;
       return diagnose("property-undecided", text, { values: { name, ...(wait?.excuse && { excuse: wait.excuse }) } });
     }),
     ...neverTrue.map(([name]) => {
@@ -41,7 +44,7 @@ export function propertyWarnings({ verdicts, waits, timesTrue, firstSkippedUs }:
 }
 
 function describeSkipping(firstSkippedUs: number): string {
-  return `from ${formatClock(firstSkippedUs)} on, check() did not run after every callback, since its budget of work was spent. End the run by then, use fewer nodes, or assert in the node, where nothing is left out.`;
+  return `check() spent its budget of work after ${formatInUnit(firstSkippedUs, 3, ["s", "ms"])}, and then did not run after every callback. Use fewer nodes or a shorter run, or assert in the node.`;
 }
 
 function describeWait(wait: Wait | undefined): string {

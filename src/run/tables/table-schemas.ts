@@ -101,7 +101,11 @@ const nodes = {
     isLater: true,
   },
   alignedS: {
-    ...optional("number", "When its space was first aligned; undefined for gateways, and if it never was.", "s"),
+    ...optional(
+      "number",
+      "When it was first aligned with the space that it uses, which without a gateway may be its own; undefined for gateways, and if it never was.",
+      "s",
+    ),
     isLater: true,
   },
   lockedS: {
@@ -205,7 +209,7 @@ const sends = {
 } as const satisfies Columns;
 
 /**
- * The usable links, once per direction: a topology's edges, or the pairs of radios that receive half of the longest frames both ways.
+ * The first protocol's usable links, once per direction: a topology's edges, or the pairs of radios that receive half of the longest frames both ways.
  * Weaker links are listed if a route uses them. Beyond 500,000 usable links, only the routes are, and the result has the note `table-truncated`.
  */
 const links = {

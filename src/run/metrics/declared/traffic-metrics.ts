@@ -190,7 +190,7 @@ export const THROUGHPUT_METRICS = {
     needs: "no-sensor",
     label: "reach",
     isShare: true,
-    doc: "the share of messages that reached less than a given share of their subscribers, or all of them, by the end of the run; `null` with sensors, or if no message has several subscribers",
+    doc: "the share of messages that reached less than a given share of their subscribers by the end of the run, as in `reach.below50`, or all of them (`reach.all`); `null` with sensors, or if no message has several subscribers",
     compute: ({ reach }) => reach,
   }),
 } satisfies MetricDeclarations<Throughput>;

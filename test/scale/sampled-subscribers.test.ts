@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import { concludeStudy } from "../../src/study/conclusion/index.ts";
+import { runAsStudy } from "../../src/study/single-run-study.ts";
 import { runText } from "../support/scenarios.ts";
 
 const SITE = `
@@ -17,4 +19,14 @@ it.each([
 ])("among %i nodes, a sample of the subscribers meets only what it can estimate", (count, areMet) => {
   const { expectations } = runText(SITE, [`nodes.count=${count}`]);
   expect(expectations.map(({ isMet }) => isMet)).toEqual(areMet);
+});
+
+it.each([
+  [20, "missed alarms <= 0", "met"],
+  [30, "missed alarms <= 0", "borderline"],
+  [30, "missed alarms <= 10 %", "met"],
+])("among %i nodes, the requirement %s is %s", (count, limit, status) => {
+  const result = runText(SITE, [`nodes.count=${count}`, `verdict={ by: bytes, require: [${limit}] }`]);
+  const [{ limits }] = concludeStudy(runAsStudy(result)).groups[0].entries;
+  expect(limits.map(({ status }) => status)).toEqual([status]);
 });

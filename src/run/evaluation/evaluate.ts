@@ -38,6 +38,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
   const totals = new EvaluationTotals(input.nodes.length, input.rules, input.warmupUs, sharedSymbols(input.nodes));
   for (const errors of [totals.errors, totals.readingErrors])
     errors.midpointUs = ((input.warmupUs ?? 0) + input.durationUs) / 2;
+  totals.evaluatedShare = record.evaluated.slots / record.evaluated.members;
   totals.byEncoders = input.encoderOfNode && new EncoderPairAccuracy(input.encoderOfNode);
   const outcomes = new AlarmOutcomeCollector();
   const shared = new SharedEvents(input);

@@ -17,6 +17,8 @@ export class EvaluationTotals {
   readonly isDeliveryOnly: boolean;
   /** Whether estimates are states of a signal. */
   readonly isOfStates: boolean;
+  /** The share of the subscribers that are evaluated. */
+  evaluatedShare = 1;
   readonly errors = new ErrorTotals();
   /** The same as `errors`, unless samples hold several quantities: `errors` then compares their subjects, and this their readings. */
   readonly readingErrors: ErrorTotals;

@@ -54,7 +54,7 @@ export function evaluateExpectation(expected: Expectation, metrics: object, riva
 type RunsByName = { readonly [name: string]: { readonly metrics: object; readonly readsTruth?: boolean } };
 
 /** @param isJudged false if only the value is wanted, which a short run has too, and which is infinite for "never" */
-function evaluateAbsolute(expected: Expectation, metrics: object, isJudged = true): FoundValue {
+export function evaluateAbsolute(expected: Expectation, metrics: object, isJudged = true): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
   const nominal = metric.paths
     // A misspelt name must not pass as a count of zero.
@@ -116,6 +116,8 @@ function numberAt(metrics: object, path: string): number | null | undefined {
 }
 
 function whyTooShort(path: string, multiple: number): string {
+  if (multiple < 1)
+    return "only some subscribers were evaluated; shorten the run, or limit a mean or a share above zero";
   return path === DOWNTIME
     ? "the battery outlasts the run without sun; expect a lifetime instead"
     : `the nodes have too few messages; write ${multiple} times the duration`;

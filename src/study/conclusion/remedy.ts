@@ -18,7 +18,7 @@ export type Remedy =
   | { readonly kind: "longerWarmUp"; readonly warmupS: number; readonly durationS: number }
   | { readonly kind: "longerRun"; readonly multiple?: number; readonly durationS?: number }
   | { readonly kind: "smallerBattery"; readonly capacityC?: number }
-  | { readonly kind: "severalSeeds" | "batteryOutlasts" };
+  | { readonly kind: "severalSeeds" | "batteryOutlasts" | "shorterRun" };
 
 /** The remedy for the undecided ones of some groups; `undefined` if none needs one, or none is known. */
 export function findRemedy(groups: readonly GroupDecision[], { study, rule }: Decision): Remedy | undefined {
@@ -92,6 +92,7 @@ function findLongerRun(entries: readonly DecisionEntry[], study: Study): Remedy 
     limits.flatMap((limit) => findNeededMultiple(quoted, limit) ?? []),
   );
   const lacking = entries.flatMap(({ limits }) => limits.filter(({ lackingMultiple }) => lackingMultiple));
+  if (lacking.some(({ lackingMultiple }) => lackingMultiple! < 1)) return { kind: "shorterRun" };
   // A weak panel only delays the first outage, so no duration can be promised to show it.
   if (lacking.some(({ limit }) => limit.metric === DOWNTIME)) return { kind: "batteryOutlasts" };
   const bySampling = entries.flatMap((entry) =>

@@ -97,6 +97,7 @@ export const FORMS = {
   longerWarmUp: (s: Of<"value" | "other">) =>
     `Write warmup: ${s.value} and duration: ${s.other}, and move the timed events with the warm-up.`,
   longerRun: (s: Of<"value">) => `The runs have too few messages to tell. Write ${s.value}.`,
+  shorterRun: () => "Only some subscribers were evaluated. Shorten the run, or limit a mean or a share above zero.",
   batteryOutlasts: () => "A battery outlasts the run even without sun. Limit the lifetime, not the downtime.",
   smallerBattery: () => "To test the limits, write a battery so small that it runs out near the end of the run.",
   smallerCapacity: (s: Of<"value">) =>

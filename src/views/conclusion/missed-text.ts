@@ -2,6 +2,7 @@
 
 import { count } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
+import { estimateMetric } from "../../study/estimate.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
 import type { Arm } from "../../study/study.ts";
 
@@ -23,8 +24,9 @@ function countMisses(arm: Arm): RowMisses | undefined {
   if (statistics === undefined) return undefined;
   const { missed, events, alarms, everMissed } = statistics;
   const isRepeated = events > alarms;
+  const deliveries = `${estimateMetric(arm, "evaluatedShare", "none") ? "evaluated " : ""}deliveries of alarms`;
   if (everMissed === undefined)
-    return { arm, missed, total: events, noun: isRepeated ? "deliveries of alarms" : "alarms", scope: "" };
+    return { arm, missed, total: events, noun: isRepeated ? deliveries : "alarms", scope: "" };
   return { arm, missed: everMissed, total: alarms, noun: "logged alarms", scope: isRepeated ? " at least once" : "" };
 }
 

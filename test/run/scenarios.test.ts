@@ -80,7 +80,9 @@ describe("the published benchmark", () => {
   it("misses about 3 % over [35, 65], and all over [0, 100]", () => {
     const alone = "protocols={ resonance: { threshold: 0.35, route: tree } }";
     const missedOver = (range: string) => {
-      const { metrics } = runShipped("published-benchmark", [alone, `encoder.range=${range}`]).protocols.resonance;
+      // A heartbeat may carry an anomalous sample, which no filter has chosen.
+      const set = [alone, `encoder.range=${range}`, "reporting.silence=off"];
+      const { metrics } = runShipped("published-benchmark", set).protocols.resonance;
       return metrics.missedAnomalousSamples! / ANOMALOUS_SAMPLES;
     };
     const narrow = missedOver("[35 Hz, 65 Hz]");

@@ -8,13 +8,12 @@ const DIRECT = readDirectLives();
 
 describe("a followed life", () => {
   it.each([
-    ...["line", "leaves", "trickle", "grid", "aware", "flood"].map((name) => [name, 0.02, 0.85]),
+    ...["line", "leaves", "trickle", "grid", "large-grid", "aware", "flood"].map((name) => [name, 0.02, 0.85]),
     // Its life is the shortest, so the days before the first skip weigh most.
     ["stack", 0.02, 0.8],
     ...["mesh-outages", "grid-failures", "mesh-failures"].map((name) => [name, 0.05, 0.4]),
     ["mesh", 0.05, 0.85],
-    // These miss the aims of 2 % and 5 %, and stay within the error that a result states.
-    ["large-grid", SKIP_ERRORS.rpl, 0.85],
+    // This misses the aim of 5 %, and stays within the error that a result states.
     ["grid-outages", SKIP_ERRORS.faults, 0.4],
   ])("of %s is within %d of direct simulation at every mark, and skips over %d of the time", (name, error, skipped) => {
     const followed = followSmall(name, true);
@@ -22,12 +21,6 @@ describe("a followed life", () => {
     expect(DIRECT[name], remedy).toMatchObject({ fingerprint: followed.fingerprint, skippedShare: 0 });
     expect(Math.max(...markErrors(followed, DIRECT[name]).map(Math.abs)), remedy).toBeLessThan(error);
     expect(followed.skippedShare).toBeGreaterThan(skipped);
-  });
-
-  // This known miss keeps its aim here, so that mending it fails this test.
-  it.fails("of large-grid is within its aim of 0.02", () => {
-    const errors = markErrors(followSmall("large-grid", true), DIRECT["large-grid"]);
-    expect(Math.max(...errors.map(Math.abs))).toBeLessThan(0.02);
   });
 
   it("without skips is the stored one", () => {

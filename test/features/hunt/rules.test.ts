@@ -19,12 +19,14 @@ import {
 const project = projects();
 const siteWith = (rules: string) => join(project({ "s.yaml": SITE, "rules.ts": rules }), "s.yaml");
 const OPTIONS = { runs: 60, workers: 1, throws: false };
+/** Its reset keeps a NaN, or else the next heartbeat would cure it. */
+const NAN_AREA = AREA.replace("? 0 :", "? 0 * state.sum :").replace("+ distance", "+ (hasGap ? NaN : distance)");
 const SLOW = { timeout: 120_000 };
 
 it.each([
   ["an area that is never reset", "always", AREA.replace("skipped === 0", "false")],
   ["a median of no leads", "exception", MEDIAN.replace("n === 0", "false")],
-  ["an area that is NaN after an outage", "recovery", AREA.replace("+ distance", "+ (hasGap ? NaN : distance)")],
+  ["an area that stays NaN after an outage", "recovery", NAN_AREA],
   ["a filter that sticks after an outage", "recovery", STICKS],
   ["random phase shifts", "parts", NEVER_LOCKS],
   ["a rule that forwards nothing", "parts", NEVER_FORWARDS],

@@ -132,8 +132,8 @@ describe.skipIf(chromiumPath === undefined)("every button", { timeout: 900_000 }
   describe("of the README's pages", () => {
     const pages: string[] = [];
     beforeAll(async () => {
-      // It keeps its length, in which every layout misses an alarm.
-      write("site.yaml", readFileSync("scenarios/threshold-by-topology.yaml", "utf8"));
+      // It keeps its length, and gets a threshold above some jumps, so that every layout misses an alarm.
+      write("site.yaml", readFileSync("scenarios/threshold-by-topology.yaml", "utf8").replace("12 Hz]", "24 Hz]"));
       await calledIn(folder, "new", "scenario", "./warehouse");
       write(
         "warehouse.yaml",

@@ -1,6 +1,7 @@
 /** Warnings on how a run's faults interact with logs and lifetimes. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { SINGLE_FAULTS_TEXT } from "../../../models/base/diagnostics/setup-codes.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { parseTimeUs, printQuantity } from "../../scenario/quantity.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -35,12 +36,7 @@ export function silentLogWarnings(
   ];
 }
 
-/** Tables repeat this note in their footnote. */
-export const SINGLE_FAULTS_NOTE = diagnose(
-  "faults-counted-once",
-  "Lifetime and current count each fault at a fixed time once in a life. PDR, error, alarms and bytes describe the run with its faults, and so depend on duration.",
-  { path: "faults" },
-);
+export const SINGLE_FAULTS_NOTE = diagnose("faults-counted-once", SINGLE_FAULTS_TEXT, { path: "faults" });
 
 /**
  * Warns of a random fault that has struck, although it is rarer than the measured time. A projection repeats it in each such stretch.

@@ -1,5 +1,6 @@
 /** What a result states about its lifetimes and deaths, beside its table and in the page's simulator. */
 
+import { SINGLE_FAULTS_TEXT } from "../../../models/base/diagnostics/setup-codes.ts";
 import { count, formatTwoDigits } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
 import { S_PER_DAY } from "../../../models/base/units.ts";
@@ -57,7 +58,8 @@ export function lifeNotes(study: Study, shown: readonly Arm[]): readonly string[
 }
 
 function singleFaultNotes({ diagnostics }: Study): readonly string[] {
-  return diagnostics.flatMap(({ code, text }) => (code === "faults-counted-once" ? text : [])).slice(0, 1);
+  // A sweep's own diagnostic also lists the values of `faults` with which it occurs.
+  return diagnostics.some(({ code }) => code === "faults-counted-once") ? [SINGLE_FAULTS_TEXT] : [];
 }
 
 /** Like dead nodes, those that wait for the sun send nothing and so lose nothing. */

@@ -74,7 +74,7 @@ function replaceKeepingAcl(staged: string, file: string, earlier: string, model:
   }
 }
 
-/** Moves a staged file into a subfolder. That may have its own device, group or default access control list, so the file is made anew there. */
+/** Moves a staged file into a subfolder. That may have its own device, group or default access control list, so the file is created again there. */
 export function copyIntoPlace(staged: string, file: string): void {
   using staging = openStaging(dirname(file));
   const copy = join(staging.temporary, basename(file));

@@ -28,8 +28,7 @@ it("MQTT counts the message that each client loses with its session", () => {
 
 it("MQTT-SN counts the messages until a client misses the answers to its ping", () => {
   const metrics = afterRestart("mqtt-sn");
-  expect(metrics.facts["session-lost"]).toBeGreaterThan(3 * 12);
-  expect(metrics.facts["session-lost"]).toBeLessThanOrEqual(missing(metrics));
+  expect([missing(metrics), metrics.facts["session-lost"]]).toEqual([43, 42]);
 });
 
 it("CoAP counts the notifications that a restarted gateway refuses, although their nodes send the latest again", () => {

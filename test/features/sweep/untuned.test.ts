@@ -44,7 +44,7 @@ describe("a sweep at the defaults", async () => {
     expect(measuredRows(summary)[1].keys).toEqual(["Resonance", "0.35 (10.5 °C)"]);
     expect(shownColumns(summary)).toContain(MISSED_ALARMS);
     expect(cellsOf(summary, MISSED_ALARMS)[1]).toMatchObject({
-      value: expect.toSatisfy((percent) => percent > 50),
+      value: expect.closeTo(600 / 7),
       mark: "†",
     });
   });

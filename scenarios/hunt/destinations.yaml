@@ -14,6 +14,8 @@ routing: rpl
 protocols:
   send-all:
   flood: { kind: send-all, route: flood, ttl: 8 }
+  resonance: { threshold: 3 Hz }
+  resonance-full: { threshold: 3 Hz }
   mqtt: { payload: json }
   mqtt-sn: { payload: json }
 sweep:

@@ -16,6 +16,7 @@ import { ChargeReading } from "../energy/ledger.ts";
 import type { SampleTimes } from "../faults/sensor-faults.ts";
 import type { Protocol, Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
+import type { NodeSpec } from "../world-spec.ts";
 import { sampleTurnUs } from "./sample-turn.ts";
 
 export interface ProcessorListener {
@@ -49,11 +50,16 @@ const OWN_TOTALS = 3;
 /** The work per sample of all nodes, or of each. */
 export type SampleWork = Work | readonly Work[];
 
-/** A protocol's work per sample on these nodes. */
-export function sampleWorkOn(nodes: readonly { readonly name: string }[], protocol: Protocol): SampleWork {
-  return protocol.sampleWorkOf === undefined
-    ? protocol.sampleWork
-    : nodes.map(({ name }) => protocol.sampleWorkOf!(name));
+const NO_WORK: Work = { operations: 0, bytes: 0 };
+
+/** A protocol's work per sample on these nodes. It is that of the readings, so a command beside them takes none. */
+export function sampleWorkOn(nodes: readonly NodeSpec[], protocol: Protocol): SampleWork {
+  const hasCommands =
+    nodes.some(({ destinations }) => destinations) && nodes.some(({ sensor }) => sensor && !sensor.traffic);
+  if (protocol.sampleWorkOf === undefined && !hasCommands) return protocol.sampleWork;
+  return nodes.map(({ name, destinations }) =>
+    hasCommands && destinations ? NO_WORK : (protocol.sampleWorkOf?.(name) ?? protocol.sampleWork),
+  );
 }
 
 /** One node's work per sample. */

@@ -41,6 +41,7 @@ export function surveySources(settings: MessageSources) {
     hasSensors,
     hasOnlyTraffic: !hasSensors && destinations.length > 0,
     hasDestinations: destinations.some((to) => to !== undefined),
+    hasCommands: hasSensors && destinations.some((to) => to !== undefined),
     /** Whether all messages have destinations, so that the subscribers play no part. */
     hasOnlyDestinations: !hasSensors && destinations.length > 0 && !destinations.includes(undefined),
     hasDownlinks: destinations.some((to) => to !== undefined && to !== "gateways"),

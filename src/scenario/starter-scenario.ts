@@ -29,6 +29,9 @@ compare: { deadband: 1 °C } # MQTT and Resonance, which ignore changes below 1 
 ## Count the missed alarms, and measure their delay. The limit may also be below, or outside: [2 °C, 6 °C].
 # audience: { alarm: { above: 6 °C } }
 
+## Send commands down to the nodes, such as new settings. They get their own PDR and latency.
+# traffic: { kind: poisson, every: 10 min, size: 16 B, from: gateways, to: random }
+
 ## Let "resonance sweep" try every combination of thresholds and layouts. Any setting can be swept by its path.
 # sweep:
 #   compare.deadband: [0.5 °C, 1 °C, 2 °C]

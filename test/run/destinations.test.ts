@@ -232,8 +232,7 @@ describe("a scenario", () => {
   it.each([
     ["radio=wifi", "kind: mqtt"],
     ["radio=ble", "kind: send-all"],
-    ["radio=lora", "kind: mqtt"],
-    ["radio={ kind: ieee802154, listening: sleepy-leaf }", "kind: send-all, route: flood"],
+    ["radio=wifi", "kind: send-all, route: flood"],
   ])("is refused without a downlink: %s, %s", (radio, entry) => {
     expect(() => built([radio, protocol(entry)], RADIO)).toThrow("protocols.p: ");
   });
@@ -432,21 +431,5 @@ describe("lost commands", () => {
     const scenario = built([]);
     const { survey } = runToEnd(explainRun(scenario, scenario.protocols[0], {}));
     expect([survey!.lost!.count, survey!.counts["cut off"]]).toEqual([0, 0]);
-  });
-});
-
-describe("slow commands beside fast readings", () => {
-  const MIXED = ["sensor={ kind: vibration, every: 2 min }", "traffic.every=3 min", "duration=1 h"];
-  const GROUP = "nodes.groups=[{ name: commands, who: [gateway] }]";
-  const limit = (metric: string) => `verdict={ require: [${metric} <= 2 s] }`;
-
-  it("get a warning with their own latency, until the limit is on their group", () => {
-    const grouped = runText(LORA, [...MIXED, GROUP, limit("groups.commands.latencyS.p90")]);
-    const warning = diagnosticOf("mixed-traffic", MIXED, LORA)!;
-    expect(warning).toMatchObject({ level: "warning", values: { kind: "commands" } });
-    expect(warning.values.medianLatencyS).toBeCloseTo(grouped.protocols.p.metrics.groups.commands.latencyS!.p50, 3);
-    expect(warningsOf(grouped)).not.toContain("mixed-traffic");
-    expect(diagnosticOf("mixed-traffic", [...MIXED, GROUP, limit("p90 latency")], LORA)?.level).toBe("warning");
-    expect(diagnosticOf("mixed-traffic", [SENSOR])).toBeUndefined();
   });
 });

@@ -4,7 +4,6 @@ import { sumBy } from "../../../models/base/sums.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
-import type { AddressedTraffic } from "../framework/protocol-model.ts";
 import { TIMER } from "../framework/timers.ts";
 import { TimestampGenerator } from "../framework/timestamp-generator.ts";
 import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
@@ -18,11 +17,11 @@ import {
   type RateLimitSettings,
   ReportRateLimiter,
 } from "../semantic-filter/report-rate-limit.ts";
-import { type FloodedMessage, MULTICAST, trafficCodec, withDestination } from "./addressed-message.ts";
+import { AddressedMessages, type Addressing, hasDestination } from "./addressed-message.ts";
 import { firstBatchShare } from "./batch.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
-import { AGE_BYTES, encodeScalar, type ScalarMessage, TRAFFIC_PAYLOAD, type ValueCodec } from "./scalar-message.ts";
+import { AGE_BYTES, encodeScalar, type ScalarMessage, type ValueCodec } from "./scalar-message.ts";
 
 /** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {
@@ -38,8 +37,8 @@ export interface ScalarNetwork extends FloodSettings {
   readonly rateLimit: RateLimitSettings;
   /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
-  readonly codec: MessageCodec<FloodedMessage>;
-  readonly addressed: AddressedTraffic | undefined;
+  readonly codec: MessageCodec<ScalarMessage>;
+  readonly addressing: Addressing | undefined;
   /** Set unless the samples are single readings. */
   readonly values: ValueCodec | undefined;
   /** The encoded size of a value, with `values`. */
@@ -77,8 +76,9 @@ export class ScalarNode extends BaseNode {
   readonly #network: ScalarNetwork;
   readonly #rule: ScalarRule;
   readonly #rateLimiter: ReportRateLimiter;
-  readonly #duplicates: DuplicateFilter<FloodedMessage>;
-  readonly #relay: Relay<FloodedMessage>;
+  readonly #duplicates: DuplicateFilter<ScalarMessage>;
+  readonly #relay: Relay<ScalarMessage>;
+  readonly #addressed: AddressedMessages | undefined;
   /** The last sample sent. */
   #sentOrdinal: number | undefined;
   readonly #timestamps: TimestampGenerator;
@@ -95,6 +95,8 @@ export class ScalarNode extends BaseNode {
     this.#rateLimiter = new ReportRateLimiter(network.rateLimit, host, state?.rateLimit);
     this.#relay = createRelay(network.route, network, host, network.codec, state?.relay);
     this.#duplicates = new DuplicateFilter(host, network.codec, network, this.#relay.overhears, state?.seen);
+    this.#addressed =
+      network.addressing && new AddressedMessages(host, network.addressing, this.#relay, this.#duplicates);
     this.#sentOrdinal = state?.sentOrdinal ?? undefined;
     this.#timestamps = new TimestampGenerator(host, state?.lastStampMs, state?.lastMonotonicMs);
     this.#batch = [...(state?.batch ?? [])];
@@ -121,9 +123,8 @@ export class ScalarNode extends BaseNode {
   override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
     const value = block.values[index];
     const ordinal = block.firstOrdinal + index;
-    const to = this.#network.addressed && this.#host.destinationsOf?.(ordinal);
-    if (to === undefined) this.#report(value, ordinal, takenAtUs);
-    else this.#sendTo(to, value, ordinal, takenAtUs);
+    if (this.#addressed?.isSender) this.#addressed.send(value, ordinal, this.#timestamps.next(takenAtUs));
+    else this.#report(value, ordinal, takenAtUs);
   }
 
   #report(value: number, ordinal: number, takenAtUs: number): void {
@@ -145,42 +146,25 @@ export class ScalarNode extends BaseNode {
     if (repeatUs !== undefined) this.#host.setTimer(TIMER.heartbeat, repeatUs, "repeat of an alarm");
   }
 
-  /** Floods a generated message once, or routes a datagram to each destination. */
-  #sendTo(to: readonly Address[], sizeBytes: number, ordinal: number, takenAtUs: number): void {
-    const host = this.#host;
-    const timestampMs = this.#timestamps.next(takenAtUs);
-    host.published(ordinal, timestampMs);
-    const fields = { nodeId: host.name, ttl: this.#relay.initialTtl, timestampMs, value: sizeBytes };
-    const message = encodeScalar(fields, TRAFFIC_PAYLOAD);
-    if (this.#network.route === "flood")
-      this.#relay.originate(withDestination(to.length === 1 ? to[0] : MULTICAST, message), timestampMs);
-    else
-      for (const destination of to)
-        host.sendDatagram!(message, destination === this.#network.addressed!.sink ? undefined : destination);
-  }
-
   onDatagram(datagram: Uint8Array): void {
-    const message = this.#network.addressed && trafficCodec.decode(datagram.slice());
-    if (message === undefined) this.#host.note("malformed");
-    else if (this.#duplicates.knows(message.nodeId, message.timestampMs)) this.#host.note("duplicate");
-    else {
-      this.#duplicates.markSeen(message);
-      this.#host.deliver(message.nodeId, message.timestampMs, message.value, 0);
-    }
+    if (this.#addressed === undefined) this.#host.note("malformed");
+    else this.#addressed.onDatagram(datagram);
   }
 
-  #isForThisNode({ nodeId, to }: FloodedMessage): boolean {
-    if (to === undefined) return this.#relay.deliversLocally;
-    const { sink, isCandidate } = this.#network.addressed!;
-    const address = this.#host.isGateway ? sink : this.#host.address!;
-    return to === MULTICAST ? isCandidate(nodeId, address) : to === address;
+  onBackhaul(frame: PlainData): void {
+    this.#addressed?.startFlood(frame as Uint8Array);
   }
 
   override onFrame(frame: Uint8Array, from: Address): void {
     const message = this.#duplicates.receive(frame, from);
     if (message === undefined) return;
+    if (hasDestination(message)) this.#addressed!.onFlooded(message, frame, from);
+    else this.#onReading(message, from);
+  }
+
+  #onReading(message: ScalarMessage, from: Address): void {
     this.#duplicates.markSeen(message);
-    if (this.#isForThisNode(message)) this.#deliver(message);
+    if (this.#relay.deliversLocally) this.#deliver(message);
     if (this.#host.isLeaf === true) return;
     // Each corrupted copy looks like a new message, so only the hop limit ends their flood. A TTL above it is itself corrupt.
     if (message.ttl > this.#relay.initialTtl) this.#host.note("ttl-expired");

@@ -2,6 +2,7 @@
 
 import * as is from "../../../models/custom/validation.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
+import { isFloodedCommand } from "../baseline/addressed-message.ts";
 import { NodeLayer, withOverrides } from "../framework/node-layer.ts";
 import { TIMER } from "../framework/timers.ts";
 import { messageIdentity } from "../gossip/relay.ts";
@@ -50,6 +51,8 @@ class HookedNode extends NodeLayer implements RulePort {
   /** Whether the rules' state is new, and `onTimer` has not yet had its first call. */
   #isNew: boolean;
   #perSample: number | undefined;
+  /** Whether Resonance has announced that its next frame is a forward. */
+  #isForwarding = false;
   /** The event that Resonance is sending, and its token. If the rule sends it alone and at once, Resonance can still withdraw it. */
   #outgoing: { readonly origin: string; readonly timestampMs: number; readonly token: number } | undefined;
   /** The events forwarded at one instant. Copies for several neighbours count once, as without rules. */
@@ -67,8 +70,11 @@ class HookedNode extends NodeLayer implements RulePort {
       send: (to, bytes, token) => this.#takeOutgoing(bytes, token, { to }) || host.send(to, bytes, token),
       broadcast: (bytes, token, from) =>
         this.#takeOutgoing(bytes, token, { from }) || host.broadcast(bytes, token, from),
-      // A forward counts once the rule has sent it.
-      note: (counter, amount, limit) => counter === "forwarded" || host.note(counter, amount, limit),
+      // An event's forward counts once the rule has sent it.
+      note: (counter, amount, limit) => {
+        if (counter === "forwarded") this.#isForwarding = true;
+        else host.note(counter, amount, limit);
+      },
       deliver: (origin, timestampMs, value, hops) => host.deliver(origin, timestampMs, value, hops, this.#perSample),
       // A rule may count the duplicates that the host would skip.
       ignoreCopiesOf: (identity) => settings.replaces.incoming || host.ignoreCopiesOf?.(identity),
@@ -149,9 +155,11 @@ class HookedNode extends NodeLayer implements RulePort {
     this.#host.setTimer(TIMER.rule, waitUs, "the rule's timer");
   }
 
-  /** @returns false for the frames of alignment, which no rule sees */
+  /** @returns false for commands and the frames of alignment, which no rule sees */
   #takeOutgoing(bytes: Uint8Array, token: number, ends: Pick<RuleFrame, "to" | "from">): boolean {
     const frame = this.#settings.codec.decode(bytes, ends);
+    if (frame === undefined && this.#isForwarding && isFloodedCommand(bytes)) this.#host.note("forwarded");
+    this.#isForwarding = false;
     if (frame === undefined) return false;
     this.#outgoing = { origin: frame.origin, timestampMs: frame.timestampMs, token };
     if (this.#settings.replaces.outgoing) this.#hook("outgoing", frame);

@@ -26,6 +26,13 @@ export abstract class NodeLayer<Inner extends ProtocolNode = ProtocolNode> exten
   override onWorkDone(token: number): void {
     this.inner.onWorkDone(token);
   }
+  /** The host counts a datagram as malformed if its node has no handler. */
+  get onDatagram(): NonNullable<ProtocolNode["onDatagram"]> {
+    return this.inner.onDatagram?.bind(this.inner) as NonNullable<ProtocolNode["onDatagram"]>;
+  }
+  onBackhaul(message: PlainData): void {
+    this.inner.onBackhaul?.(message);
+  }
   pendingReadings(): number {
     return this.inner.pendingReadings?.() ?? 0;
   }
@@ -39,16 +46,13 @@ export abstract class NodeLayer<Inner extends ProtocolNode = ProtocolNode> exten
   abstract override onFrame(frame: Uint8Array, from: Address, ageUs?: number): void;
 }
 
-/** A layer around any protocol's node, which may also use streams, datagrams and the backhaul. */
+/** A layer around any protocol's node, which may also use streams. */
 export abstract class TransparentLayer extends NodeLayer {
   protected readonly inner: ProtocolNode;
-  readonly onDatagram?: NonNullable<ProtocolNode["onDatagram"]>;
 
   constructor(inner: ProtocolNode) {
     super();
     this.inner = inner;
-    // The host counts a datagram as malformed if its node has no handler.
-    if (inner.onDatagram !== undefined) this.onDatagram = inner.onDatagram.bind(inner);
   }
 
   override start(): void {
@@ -56,9 +60,6 @@ export abstract class TransparentLayer extends NodeLayer {
   }
   override onFrame(frame: Uint8Array, from: Address, ageUs?: number): void {
     this.inner.onFrame(frame, from, ageUs);
-  }
-  onBackhaul(message: PlainData): void {
-    this.inner.onBackhaul?.(message);
   }
   override onTimer(timer: number): void {
     this.inner.onTimer(timer);

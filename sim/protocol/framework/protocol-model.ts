@@ -21,6 +21,10 @@ export interface AddressedTraffic {
   readonly names: readonly string[];
   /** The destination that stands for any gateway; −1 without one. */
   readonly sink: Address;
+  /** The nodes that send such messages. */
+  readonly senders: ReadonlySet<string>;
+  /** Whether they are all gateways. */
+  readonly isFromGateways: boolean;
   /** The nodes other than gateways that a message can be for. */
   readonly receivers: ReadonlySet<string>;
   /** The largest payload, bytes. */
@@ -29,7 +33,12 @@ export interface AddressedTraffic {
   readonly isOnlyTraffic: boolean;
   /** Whether a destination is among those that an origin's messages can be for. */
   isCandidate(origin: string, destination: Address): boolean;
+  /** All of those, ascending. */
+  candidatesOf(origin: string): readonly Address[];
 }
+
+/** Whom a flood must reach. Default: the subscribers, unless all messages have destinations. */
+export type FloodTarget = "subscribers" | "destinations";
 
 /** Bounds on report intervals, applied equally to all protocols. */
 export interface ReportTimes {
@@ -76,7 +85,7 @@ export interface ProtocolContext extends SampleSymbols {
    * The most hops that a flood needs to reach its subscribers, as an installer would survey them; omitted outside a simulation.
    * @param failsOver whether to count the way to each node's second-nearest gateway
    */
-  readonly floodHops?: (failsOver: boolean) => number;
+  readonly floodHops?: (failsOver: boolean, to?: FloodTarget) => number;
   /** Subscribers that sleep through broadcasts; defaults to 0. */
   readonly sleepingMembers?: number;
   /** A node's alarm limits; omitted if there are no alarms. */
@@ -87,6 +96,8 @@ export interface ProtocolContext extends SampleSymbols {
   readonly symbolUs?: number;
   /** On LoRa, the longest frame that every LoRaWAN device may send at its data rate, bytes. */
   readonly lorawanFrameBytes?: () => number;
+  /** On LoRa, what a network server can send to each device: the longest frame, and the number that may wait. */
+  readonly lorawanDownlinks?: () => { readonly frameBytes: number; readonly queued: number };
   /** Set if datagrams are encrypted end to end. */
   readonly hasDtls?: true;
   /** Whether nodes receive only after their own transmissions (LoRaWAN class A). */
@@ -171,6 +182,8 @@ export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolCo
   readonly carriesTraffic?: true;
   /** Whether it sends messages to their {@link Host.destinationsOf}. */
   readonly carriesDestinations?: true;
+  /** If it does not: why, as a clause. */
+  readonly lacksDestinations?: string;
   /** Whether its nodes run without a sensor or subscribers. */
   readonly needsNoSensor?: true;
   /** The counters that its nodes increment. */

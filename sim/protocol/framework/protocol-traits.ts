@@ -10,6 +10,8 @@ export interface AlignmentMemory {
 export interface ProtocolTraits {
   /** The most links that a flooded message crosses, and the setting that limits them. Omitted for routed messages. */
   readonly hopLimit?: { readonly hops: number; readonly setting: string };
+  /** The hop limit of its messages with destinations. */
+  readonly addressedHops?: number;
   /** The kind of a flood's `forward`, and the longest wait before forwarding (µs): the counter's back-off, or else the jitter. */
   readonly gossip?: { readonly strategy: string; readonly delay: number | "auto" };
   /** The nodes that forward, and the setting that selects them. Default: all but leaves. */

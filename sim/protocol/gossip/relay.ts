@@ -11,6 +11,8 @@ export interface Message {
   readonly identity: string;
   /** Remaining hops after this one. */
   readonly ttl: number;
+  /** Set if it is addressed to other nodes than the gateways, so that its flood must go on past them. */
+  readonly isForNodes?: true;
 }
 
 export interface MessageCodec<M extends Message> {

@@ -13,7 +13,12 @@ import {
   variant,
 } from "../../../models/base/parameters.ts";
 import type { Protocol, ProtocolNeeds } from "../../host.ts";
-import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import {
+  type FloodTarget,
+  type Heartbeat,
+  type ProtocolContext,
+  ProtocolSettingError,
+} from "../framework/protocol-model.ts";
 import type { MessageRoute, ProtocolSite, RouteSite } from "../framework/protocol-profile.ts";
 import type { ProtocolTraits } from "../framework/protocol-traits.ts";
 import { defaultHeartbeatUs } from "../semantic-filter/report-rate-limit.ts";
@@ -76,7 +81,7 @@ const forwardCatalogue = {
           "own choice: a duty-cycled node hears about one copy per check, and 100 ms hold some 20 of the longest IEEE 802.15.4 frames",
       },
       gatewayEcho: flag({
-        tuning: { values: [false, true], start: true, site: { floods: true, sinkOnly: true } },
+        tuning: { values: [false, true], start: true, site: { floods: true, sinkSubscribes: true } },
         doc: "Whether a gateway repeats a message at once, and every node that hears that copy withholds its own. Only gateways may subscribe, and any one of them ends the flood, even if it cannot read the message.",
         default: false,
         source: "own rule, which neither the published scheme nor Resonance has",
@@ -205,13 +210,13 @@ type Settings = Values<typeof floodParameters>;
 export type FloodSettings = Omit<Settings, "heartbeat" | "repeatAlarms" | "ttl"> & { readonly ttl: number };
 
 /** A flood's hop limit. A tree, and a node on real sockets, have no site to derive it from, and keep the published one. */
-export function hopLimitOf({ ttl, route }: HopSettings, context: ProtocolContext): number {
+export function hopLimitOf({ ttl, route }: HopSettings, context: ProtocolContext, to?: FloodTarget): number {
   if (typeof ttl === "number") return ttl;
   if (context.floodHops === undefined || resolveRoute(route, context) === "tree") return PUBLISHED_TTL;
-  return Math.min(TTL_MAX, context.floodHops(ttl === "failover") + 1);
+  return Math.min(TTL_MAX, context.floodHops(ttl === "failover", to) + 1);
 }
 
-type HopSettings = Pick<Settings, "ttl"> & { readonly route: RouteSetting };
+export type HopSettings = Pick<Settings, "ttl"> & { readonly route: RouteSetting };
 
 /** Idle time after which a node sends a heartbeat, µs; `undefined` for never. */
 export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context: ProtocolContext): number | undefined {
@@ -241,18 +246,14 @@ export function meshHeartbeats(settings: Pick<Settings, "heartbeat">, context: P
 export function checkForward(
   route: "flood" | "tree",
   { forward }: Pick<Settings, "forward">,
-  { sharedMedium, audience, addressed, gateways }: ProtocolContext,
+  { sharedMedium, audience, gateways }: ProtocolContext,
 ): void {
   if (route === "tree") return;
-  if (
-    forward.kind === "counter" &&
-    forward.gatewayEcho &&
-    (audience !== "sink" || addressed?.receivers.size || gateways === 0)
-  )
+  if (forward.kind === "counter" && forward.gatewayEcho && (audience !== "sink" || gateways === 0))
     throw new ProtocolSettingError(
       "a gateway's echo ends the flood, so it suits only messages that are for gateways alone",
       ["forward", "gatewayEcho"],
-      "leave it out, or write audience: sink, without traffic.to",
+      "leave it out, or write audience: sink",
     );
   if (sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
   throw new ProtocolSettingError(
@@ -372,6 +373,7 @@ export function routeTraits(
   const delay = forward.kind === "counter" ? forward.backoff : jitter;
   return {
     hopLimit: { hops: hopLimitOf({ route, ttl }, context), setting: "ttl" },
+    ...(context.addressed && { addressedHops: hopLimitOf({ route, ttl }, context, "destinations") }),
     gossip: { strategy: forward.kind, delay },
   };
 }

@@ -161,7 +161,7 @@ export class CslWindows implements DataListener {
   private readonly parts: CslWindowsOptions;
   private readonly dataRequest: Uint8Array;
   /** Each CSL leaf's parent; {@link NO_PARENT} for other nodes. */
-  private readonly parentOf: Int32Array;
+  readonly parentOf: Int32Array;
   /** Per leaf: whether it stays on, for a pending frame after a poll or for responses after a solicitation. */
   private readonly isAwake: Uint8Array;
   readonly search: ParentSearch;

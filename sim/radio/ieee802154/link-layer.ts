@@ -99,6 +99,10 @@ export class RadioLinkLayer extends BaseRadioLinkLayer<Ieee802154Spec> implement
     capacity[node] = Math.max(capacity[node], grownQueueFrames(this.spec, frames));
   }
 
+  parentOfLeaf(leaf: number): number | undefined {
+    return this.mac.leafManager(leaf)?.parentOf[leaf];
+  }
+
   expectAnswer(node: number, isExpected: boolean): void {
     this.mac.polling?.expectAnswer(node, isExpected);
   }

@@ -85,7 +85,7 @@ export class Polling implements DataListener {
   /** Poll interval by each leaf's own clock, so that simultaneous polls drift apart. */
   private readonly intervalUs: Float64Array;
   /** Each leaf's parent; {@link NO_PARENT} for other nodes. */
-  private readonly parentOf: Int32Array;
+  readonly parentOf: Int32Array;
   /** Per leaf: whether a poll is in progress, and whether the parent had a frame for it. */
   private readonly isPollPending: Uint8Array;
   private readonly isFrameExpected: Uint8Array;

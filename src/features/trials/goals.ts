@@ -3,7 +3,15 @@
 import type { Diagnostic, DiagnosticCode } from "../../../models/base/diagnostics/diagnostic.ts";
 import { idleListeningWarnings } from "../../run/diagnoses/idle-listening-warning.ts";
 import { parseExpectations } from "../../run/expect/parse-expectation.ts";
-import { boundedBy, DOWNTIME, describeMetric, LIFETIME, MISSED_ALARMS, WORST_PDR } from "../../run/metrics/registry.ts";
+import {
+  boundedBy,
+  COMMAND_PDR,
+  DOWNTIME,
+  describeMetric,
+  LIFETIME,
+  MISSED_ALARMS,
+  WORST_PDR,
+} from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result/result.ts";
 import { checkLimit, concludeStudy, type Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
@@ -63,6 +71,7 @@ const ALARMING: readonly AlarmingGoal[] = [
     isAlarming: hasLowPdr,
   },
   { figure: "delivery", metric: WORST_PDR, isAlarming: (arm) => !hasLowPdr(arm) && losesManyMessages(arm) },
+  { figure: "delivery", metric: COMMAND_PDR, isAlarming: (arm) => (meanOf(arm, COMMAND_PDR) ?? 1) < ALARMING_PDR },
   { figure: "error", metric: MISSED_ALARMS, isAlarming: missesManyAlarms },
 ];
 

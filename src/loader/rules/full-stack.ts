@@ -1,7 +1,6 @@
 /** Derives the parts of a row that stands for Resonance with all that its site can use. docs/resonance.md has the reasons. */
 
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import { surveySources } from "../../scenario/describe-traffic.ts";
 import { kindOf } from "../../scenario/short-forms.ts";
 import { encodesLevels } from "../deadband-threshold.ts";
 import type { Row } from "../row.ts";
@@ -35,7 +34,7 @@ function deriveFlood(site: Site, row: Row): void {
   if (typeof row.entry.forward !== "string")
     site.derive(row.path("forward", "kind"), "counter", "a node that has heard enough copies withholds its own");
   const { nodes, audience } = site.settings;
-  if (audience.who === "sink" && nodes.gateways !== 0 && !surveySources(site.settings).hasDestinations)
+  if (audience.who === "sink" && nodes.gateways !== 0)
     site.derive(row.path("forward", "gatewayEcho"), true, "only gateways subscribe, so their echo can end the flood");
 }
 

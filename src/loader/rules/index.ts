@@ -8,6 +8,7 @@ import { fitThresholds } from "../deadband-threshold.ts";
 import { toInvalidSetting } from "../input-files.ts";
 import type { Rule, Site } from "../site.ts";
 import { deriveAlignedTexts } from "./aligned-texts.ts";
+import { deriveCommandMetrics } from "./commands.ts";
 import { askCrossings } from "./crossings.ts";
 import { anchorLevels, moveBetweenSteps } from "./deadband-steps.ts";
 import { askDuration } from "./duration.ts";
@@ -40,6 +41,7 @@ const RULES: readonly Rule[] = [
   takeRoles,
   deriveEpisodeDirection,
   deriveTestAlarms,
+  deriveCommandMetrics,
   // The rows, and the parts of each.
   addComparedRows,
   deriveFullStacks,

@@ -165,6 +165,7 @@ export interface MetricValueTypes {
 export type MetricNeed =
   | "alarm"
   | "battery"
+  | "commands"
   | "faults"
   | "mobility"
   | "readings"
@@ -191,6 +192,8 @@ export type Absence = "unknown" | "zero" | "unlimited" | "unobserved" | "never";
 /** The stored fields from which declarations count trials and nodes. Stored results may lack some. */
 export interface StoredCounts {
   readonly allClears?: number | null;
+  readonly commands?: number | null;
+  readonly commandDeliveriesDue?: number | null;
   readonly nodes?: number;
   readonly samples?: number;
   readonly transmissions?: number;

@@ -65,11 +65,15 @@ function missingScanners({ spec, medium, context, protocol }: Subject): NodeDiag
   return silenceDiagnosis({ code: "no-scanner", path: setting }, unheard, reason, "can arrive");
 }
 
-/** Compares the way in which a protocol reaches a node with what its MAC receives while it sleeps. */
+/**
+ * Compares the way in which a protocol reaches a node with what its MAC receives while it sleeps.
+ * @param isUnicast whether the last hop is one, even in a flood
+ */
 function missesMessages(
   { protocol, world: spec, medium }: ProtocolWorld,
   context: Subject["context"],
   node: number,
+  isUnicast = false,
 ): boolean {
   // A protocol's own MAC decides when it listens.
   if (protocol.usesPhy) return false;
@@ -77,13 +81,16 @@ function missesMessages(
   const { broadcast } = protocol.needs ?? { broadcast: true };
   // LoRaWAN gateways hold a unicast until the device's next receive window, and access points while it stays associated.
   const holdsUnicasts = context.hearsAfterSending || (spec.usesAccessPoints && !context.forgetsConnections);
-  return broadcast ? medium.hearsBroadcasts?.(node) === false : medium.sleepsUnasked?.(node) === true && !holdsUnicasts;
+  if (broadcast && !isUnicast) return medium.hearsBroadcasts?.(node) === false;
+  return medium.sleepsUnasked?.(node) === true && !holdsUnicasts;
 }
 
 /** The names of the destinations that sleep through a protocol's messages. */
 export function findDeafDestinations(own: ProtocolWorld, context: Subject["context"]): string[] {
   const { names = [], receivers } = context.addressed ?? {};
-  return names.filter((name, node) => receivers!.has(name) && missesMessages(own, context, node));
+  return names.filter(
+    (name, node) => receivers!.has(name) && missesMessages(own, context, node, own.protocol.relaysDestinations),
+  );
 }
 
 function sleepingDestinations({ spec, medium, context, protocol }: Subject): NodeDiagnostic[] {

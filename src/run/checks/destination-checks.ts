@@ -10,13 +10,14 @@ import { findDeafDestinations } from "./before-run.ts";
 /** @throws SetupError if the protocol's messages have no destinations */
 export function checkCarriesDestinations(name: string, kind: string, { trafficBytes }: BuiltWorld["context"]): void {
   const { protocols } = builtInCatalogues;
-  if (protocols[kind as keyof typeof protocols].carriesDestinations) return;
+  const model = protocols[kind as keyof typeof protocols];
+  if (model.carriesDestinations) return;
   const capable = Object.entries(protocols).flatMap(([protocolName, { carriesDestinations, carriesTraffic }]) =>
     carriesDestinations && (carriesTraffic || trafficBytes === undefined) ? [protocolName] : [],
   );
   throw new SetupError(
     ["protocols", name],
-    `${kind}, whose model does not support traffic.to`,
+    `${kind}, whose model does not support traffic.to${model.lacksDestinations ? `: ${model.lacksDestinations}` : ""}`,
     `a protocol that does: ${capable.join(", ")}, or a module of your own`,
     "remove this protocol, or leave out to",
   );
@@ -26,8 +27,7 @@ export function checkCarriesDestinations(name: string, kind: string, { trafficBy
 export function checkDownlinks(name: string, own: ProtocolWorld, { context }: BuiltWorld): void {
   const { protocol, world, medium } = own;
   const path = ["protocols", name];
-  // Raw UDP is the one whose messages' length is known.
-  if (protocol.usesDatagrams && protocol.messageBytesOf !== undefined) {
+  if (protocol.usesDatagrams && protocol.relaysDestinations) {
     if (medium.carriesPackets === false)
       throw new SetupError(
         path,
@@ -48,12 +48,10 @@ export function checkDownlinks(name: string, own: ProtocolWorld, { context }: Bu
   const deaf = findDeafDestinations(own, context);
   if (deaf.length === 0) return;
   const { setting, value } = context.remedies.receiversOn;
-  const isFlooded = protocol.needs?.broadcast === true;
-  const canRoute = isFlooded && medium.carriesPackets !== false && !context.forgetsConnections;
   throw new SetupError(
     path,
-    `destinations that miss ${isFlooded ? "floods" : "downlinks"} while asleep (${formatNameList(deaf)})`,
+    `destinations that miss downlinks while asleep (${formatNameList(deaf)})`,
     "destinations that listen, or for which messages are held",
-    `write ${setting}: ${context.forgetsConnections && !isFlooded ? "light" : value}${canRoute ? ", or route: tree" : ""}`,
+    `write ${setting}: ${context.forgetsConnections && !protocol.needs?.broadcast ? "light" : value}`,
   );
 }

@@ -82,6 +82,11 @@ const RULES: { readonly [need in MetricNeed]: NeedRule } = {
     noun: "generated traffic without sensors",
     remedy: "Write traffic instead of sensor",
   },
+  commands: {
+    mayBeMet: (settings) => settings.commandMetrics === "separate" && surveySources(settings).hasCommands,
+    noun: "commands beside a sensor",
+    remedy: "Write a sensor, and traffic with from: gateways, to: random",
+  },
   "no-sensor": {
     mayBeMet: (settings) => !surveySources(settings).hasSensors,
     noun: "a scenario without sensors",

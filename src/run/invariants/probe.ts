@@ -11,7 +11,9 @@ const PROBE_GAIN = 4;
 
 /** The nodes whose samples are numbers, which a probe can amplify. */
 export function probedNodes({ nodes }: WorldSpec): number[] {
-  return nodes.flatMap(({ sensor }, node) => (sensor === undefined || isSymbolic(sensor) ? [] : node));
+  return nodes.flatMap(({ sensor }, node) =>
+    sensor === undefined || sensor.traffic || isSymbolic(sensor) ? [] : node,
+  );
 }
 
 /** Amplifies the readings until the run ends. The sign changes with each step, since one gain would pin them to an end of an encoder's range. */

@@ -55,9 +55,10 @@ export const DERIVED_METRICS: ReadonlyMap<string, DerivedMetric> = new Map(
       aliases: ["routing forwards"],
       unit: "",
       better: "less",
-      doc: "`forwards` / `transmissions`",
-      inputs: ["forwards", "transmissions"],
-      derive: perWhole,
+      doc: "`forwards` / `transmissions`, with any `commands` among the latter",
+      inputs: ["forwards", "transmissions", "commands"],
+      derive: ([forwards, messages, commands = 0]) =>
+        perWhole([forwards, messages === undefined ? messages : messages + commands]),
     },
     rejectedFrames: {
       label: "rejected frames",

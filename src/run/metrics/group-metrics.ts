@@ -13,6 +13,7 @@ import {
 import { nodeEnergyByState } from "../energy/node-energy.ts";
 import type { RunRecord } from "../recorders/run-record.ts";
 import type { NamedGroups } from "../site/node-groups.ts";
+import type { MessageTotals } from "./run-totals.ts";
 import type { SettledFlow } from "./settling.ts";
 import { type Credit, measureRates } from "./throughput.ts";
 
@@ -26,6 +27,8 @@ export interface GroupInput {
   readonly lifetimes: NodeLifetimes;
   readonly worstCases: readonly (LifetimeInput | undefined)[];
   readonly settledByNode: readonly SettledFlow[];
+  /** A group whose nodes send nothing else has the figures of its commands. */
+  readonly commands?: MessageTotals | undefined;
 }
 
 /** One node's messages after the warm-up. */
@@ -39,8 +42,20 @@ interface NodeMessages {
 
 /** Each group's metrics, by name. */
 export function computeGroupMetrics(input: GroupInput): MetricValueTypes["byGroup"] {
-  const { groups, record } = input;
+  const { groups, world, record, commands } = input;
   if (groups.size === 0) return {};
+  const ofReadings = { messages: listByNode(record), settled: input.settledByNode };
+  const ofCommands = commands && { messages: listByNode(commands.record), settled: commands.settledByNode };
+  const hasReadings = (node: number): boolean => world.spec.nodes[node].sensor !== undefined && record.includes(node);
+  return Object.fromEntries(
+    Array.from(groups, ([name, members]) => {
+      const own = ofCommands && !members.some(hasReadings) ? ofCommands : ofReadings;
+      return [name, measureGroup(members, own.messages, { ...input, settledByNode: own.settled })];
+    }),
+  );
+}
+
+function listByNode(record: RunRecord): readonly NodeMessages[] {
   const messages = record
     .expectedByNode()
     .map((expected): NodeMessages => ({ published: 0, expected, latenciesS: [], updateLatenciesS: [] }));
@@ -50,7 +65,7 @@ export function computeGroupMetrics(input: GroupInput): MetricValueTypes["byGrou
   const updateLatenciesS = record.ofUpdates(record.latencyS);
   for (const [i, node] of record.ofUpdates(record.latencyOrigins!).entries())
     messages[node].updateLatenciesS.push(updateLatenciesS[i]);
-  return Object.fromEntries([...groups].map(([name, members]) => [name, measureGroup(members, messages, input)]));
+  return messages;
 }
 
 function measureGroup(members: readonly number[], messages: readonly NodeMessages[], input: GroupInput): GroupMetrics {

@@ -38,10 +38,32 @@ export interface RecordedWorld {
   readonly record: RunRecord;
 }
 
+/** What became of the messages of one record. */
+export type MessageTotals = Readonly<ReturnType<typeof collectMessageTotals>>;
+
+function collectMessageTotals(world: World, record: RunRecord) {
+  const inFlight = countInFlight(record, world);
+  const { sent, addressed } = countSettledFlows(record, world.spec, inFlight.settlingUs);
+  const originated = withUnheardNodes(sent, record);
+  const expectedDeliveries = sumOf(record.expectedByNode());
+  const settled = expectedDeliveries - inFlight.expected;
+  return {
+    record,
+    expectedDeliveries,
+    inFlight,
+    settledDeliveryRatio: settled === 0 ? null : (record.deliveries - inFlight.delivered) / settled,
+    settledByNode: sent,
+    /** By direction and node. */
+    flows: [addressed, originated],
+    worstNode: findWorstNode([...addressed, ...originated]),
+  };
+}
+
 /**
  * Collects the totals of a finished run.
  * @param members subscriber index of each node, or −1
  * @param steady the run from which currents and lifetimes are projected
+ * @param commands their record, if it is not `record`
  */
 export function collectRunTotals(
   world: World,
@@ -49,6 +71,7 @@ export function collectRunTotals(
   members: Int32Array,
   steady: RecordedWorld = { world, record },
   lifetimes = projectLifetimes(steady.world, steady.record),
+  commands?: RunRecord,
 ) {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
@@ -56,27 +79,22 @@ export function collectRunTotals(
   const accelerated = nodes.flatMap(({ battery, accelerator }, node) => (battery && accelerator ? [node] : []));
   const solar = nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
   const energy = energyByState(world, baseline);
-  const inFlight = countInFlight(record, world);
-  const { sent, addressed } = countSettledFlows(record, world.spec, inFlight.settlingUs);
-  const originated = withUnheardNodes(sent, record);
   const onBattery = nodes.flatMap((_, node) => lifetimeInput(steady.world, node, true, steady.record) ?? []);
   const worstCases = worstCaseInputs(steady);
   return {
+    ...collectMessageTotals(world, record),
+    commands: commands && collectMessageTotals(world, commands),
     world,
-    record,
     steady,
     /** By node. */
     worstCases,
     traffic,
-    samples: world.spec.nodes.reduce((sum, _, node) => sum + samplesTaken(world, node), 0),
+    samples: world.spec.nodes.reduce(
+      (sum, _, node) => sum + (record.includes(node) ? samplesTaken(world, node) : 0),
+      0,
+    ),
     load: computeChannelLoad(world.spec, traffic),
     subscribers: record.addressingNodes.size === 0 ? subscriberCount(members) : record.countReceivers(),
-    expectedDeliveries: sumOf(record.expectedByNode()),
-    inFlight,
-    settledByNode: sent,
-    /** By direction and node. */
-    flows: [addressed, originated],
-    worstNode: findWorstNode([...addressed, ...originated]),
     energyByStateJ: energy,
     energyJ: totalJ(energy),
     acceleratorJ: sumOver(accelerated, (node) => acceleratorJ(world, node, baseline)),
@@ -146,10 +164,7 @@ function totalJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }: Ene
 }
 
 function worstCaseInputs({ world, record }: RecordedWorld): (LifetimeInput | undefined)[] {
-  const { origin, warmupMessages } = record;
-  const messages = new Float64Array(world.spec.nodes.length);
-  for (const node of origin.values().subarray(warmupMessages)) messages[node]++;
-  return world.spec.nodes.map((_, node) => worstCaseLifetimeInput(world, node, messages[node], record));
+  return world.spec.nodes.map((_, node) => worstCaseLifetimeInput(world, node, record.publishedByNode[node], record));
 }
 
 function nonIdleInputs({ world, record }: RecordedWorld): LifetimeInput[] {

@@ -6,6 +6,7 @@ import type { BuiltWorld } from "../plan/built-world.ts";
 import type { LifePlan } from "../plan/life-plan.ts";
 import { AirtimeRecord } from "../recorders/airtime-record.ts";
 import { AlignmentRecord } from "../recorders/alignment-record.ts";
+import { CommandRecord } from "../recorders/command-record.ts";
 import { EstimateRecord } from "../recorders/estimate-record.ts";
 import { GuardRecord } from "../recorders/guard-share.ts";
 import { LossRecord } from "../recorders/loss-record.ts";
@@ -30,6 +31,8 @@ import type { Observation, ProtocolRunOptions } from "./protocol-run-options.ts"
 export type Recorders = {
   /** Messages, deliveries, frames and counters, from which most metrics follow. */
   readonly record: RunRecord;
+  /** Present if commands have their own metrics. They are then missing from `record`. */
+  readonly commands: CommandRecord | undefined;
   readonly radios: RadioRecord;
   readonly losses: LossRecord;
   readonly estimates: EstimateRecord;
@@ -75,19 +78,24 @@ export function createRecorders(plan: RunPlan, options: ProtocolRunOptions): Rec
 
   const collector = options.tabulation?.createCollector(spec);
   const observation = options.observe?.(spec, builtProtocol);
+  const common = { nodes, subscribers: builtWorld.members, warmupUs, nearby: audience.rules.nearby };
+  const listed = { onDelivery: collector?.onDelivery, listener: observation, rows: collector?.rows };
+  const keepsLatencyOrigins = builtWorld.groups.size > 0;
+  const sendsCommands = (node: number): boolean => nodes[node].destinations !== undefined;
   const record = new RunRecord({
-    nodes,
-    subscribers: builtWorld.members,
-    warmupUs,
-    nearby: audience.rules.nearby,
+    ...common,
+    ...(builtWorld.separatesCommands ? { includes: (node) => !sendsCommands(node) } : listed),
     protocol,
     answers: builtProtocol.answers,
-    keepsLatencyOrigins: builtWorld.groups.size > 0,
+    keepsLatencyOrigins,
     keepsReceiptTimes: hasTraffic,
-    onDelivery: collector?.onDelivery,
-    listener: observation,
-    rows: collector?.rows,
   });
+  const commands =
+    builtWorld.separatesCommands &&
+    new CommandRecord(
+      new RunRecord({ ...common, includes: sendsCommands, traffic: record.traffic, keepsLatencyOrigins }),
+      new RunRecord({ ...common, ...listed }),
+    );
   const guard = new GuardRecord(nodes.length);
   const coherence = new CoherenceRecord(nodes.length, (atUs) => guard.isSplit(atUs));
   const alignment = new AlignmentRecord(nodes.length, record.gateways);
@@ -97,6 +105,7 @@ export function createRecorders(plan: RunPlan, options: ProtocolRunOptions): Rec
   const radios = new RadioRecord();
   return {
     record,
+    commands,
     radios,
     losses: new LossRecord(nodes.length, warmupUs),
     estimates: new EstimateRecord(names, audience.evaluated),

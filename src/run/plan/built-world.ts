@@ -40,6 +40,8 @@ export interface BuiltWorld
   readonly check?: Settings["check"];
   /** Each node's subscriber index, or −1. */
   readonly members: Int32Array;
+  /** Set if commands have their own metrics. Their senders are the nodes with `destinations`. */
+  readonly separatesCommands?: true;
   /** Evaluation rules and the subscribers evaluated. */
   readonly audience: EvaluationSetup;
   /** Each node's role, if groups are defined by role. */

@@ -36,6 +36,10 @@ export interface RunRecordOptions {
   /** The subscriber index of each node, or −1. */
   readonly subscribers: Int32Array;
   readonly warmupUs?: number | undefined;
+  /** Selects the origins whose messages it records. Default: all. */
+  readonly includes?: ((node: number) => boolean) | undefined;
+  /** The counters of another record of the same run, for one that is given no frames. */
+  readonly traffic?: TrafficCounters;
   /** If these are given, other deliveries are ignored. */
   readonly nearby?: NearbySubscriptions | undefined;
   /** The protocol says which bytes of a frame are payload. Without one, frames are read as 6LoWPAN. */
@@ -84,7 +88,10 @@ export class RunRecord implements Recorder {
   /** Number of leading messages published during the warm-up. */
   warmupMessages = 0;
   transmissions = 0;
-  /** Those that repeat a sample: heartbeats. */
+  /** Per node, the messages after the warm-up, whether or not they are recorded. */
+  readonly publishedByNode: Float64Array;
+  readonly includes: (node: number) => boolean;
+  /** Of `transmissions`, those that repeat a sample: heartbeats. */
   repeats = 0;
   /** Heartbeats that carry a new sample, which the filter would have suppressed. */
   heartbeatSamples = 0;
@@ -189,7 +196,9 @@ export class RunRecord implements Recorder {
     this.expectedReceivers = countReceivers(subscribers, nearby, nodes);
     this.latest = new Int32Array(nodes.length).fill(NONE);
     this.droppedAtSource = nodes.map(() => 0);
-    this.traffic = new TrafficCounters(nodes.length);
+    this.publishedByNode = new Float64Array(nodes.length);
+    this.includes = options.includes ?? (() => true);
+    this.traffic = options.traffic ?? new TrafficCounters(nodes.length);
     this.warmupTraffic = warmupUs > 0 ? new TrafficCounters(nodes.length) : undefined;
     this.inference = new TokenThroughput(options.answers);
     this.latencyOrigins = options.keepsLatencyOrigins ? new NumberColumn() : undefined;
@@ -262,6 +271,8 @@ export class RunRecord implements Recorder {
     _isUntimed?: boolean,
     isAnnouncedHeartbeat = false,
   ): void {
+    if (atUs >= this.warmupUs) this.publishedByNode[node]++;
+    if (!this.includes(node)) return;
     if (to !== undefined) {
       this.destinations[this.origin.length] = to;
       this.addressingNodes.add(node);
@@ -504,7 +515,8 @@ export class RunRecord implements Recorder {
     this.inference.noted(fact, atUs, amount);
     if (fact === "message-arrived") this.messageDelayS.push(amount!);
     if (fact === "rounded") this.roundingError.push(amount!);
-    if ((fact === "overflow" || fact === "replaced" || fact === "erased") && !this.gateways.has(node)) {
+    const isDrop = fact === "overflow" || fact === "replaced" || fact === "erased";
+    if (isDrop && !this.gateways.has(node) && this.includes(node)) {
       if (fact === "erased") this.erasedDrops.add(this.droppedBy.length);
       this.droppedAtSource[node]++;
       this.droppedBy.push(node);

@@ -54,6 +54,7 @@ const USES: { readonly [part in Exclude<ModelPart, KindPart>]: (settings: Settin
   "default-anchors": ({ protocols }) => hasSetting(protocols, "alignment", ({ anchors }) => anchors === undefined),
   "replaced-encoders": ({ protocols }) => hasSetting(protocols, "replaced", (value) => typeof value === "number"),
   "mesh-scope": ({ protocols }) => hasSetting(protocols, "scope", (value: unknown) => value === "mesh"),
+  destinations: (settings) => hasSetting(settings, "traffic", ({ to }) => to !== undefined),
   "mesh-reports": ({ protocols }) => hasSetting(protocols, "report"),
   batches: ({ protocols }) => hasSetting(protocols, "batch"),
   "long-queue": ({ radio }) => {

@@ -51,6 +51,7 @@ export const MODEL_PARTS = [
   "studies",
   "mqtt-sn",
   "nearby-subscribers",
+  "destinations",
 ] as const;
 export type ModelPart = (typeof MODEL_PARTS)[number];
 

@@ -137,9 +137,12 @@ export function describeAddressedTraffic(nodes: readonly NodeSpec[]): AddressedT
   return {
     names: nodes.map(({ name }) => name),
     sink: nodes.findIndex(({ isGateway }) => isGateway),
+    senders: new Set(candidatesOf.keys()),
+    isFromGateways: senders.every(({ isGateway }) => isGateway),
     receivers: new Set(receivers.flatMap(({ name, isGateway }) => (isGateway ? [] : [name]))),
     sizeBytes: senders.reduce((most, { sensor }) => Math.max(most, sensor!.traffic!.sizeBytes), 0),
     isOnlyTraffic: nodes.every(({ sensor, destinations }) => sensor === undefined || destinations !== undefined),
     isCandidate: (origin, destination) => sortedIndexOf(candidatesOf.get(origin) ?? [], destination) >= 0,
+    candidatesOf: (origin) => candidatesOf.get(origin) ?? [],
   };
 }

@@ -41,6 +41,8 @@ const LATENCY_SHARES = [...Array.from({ length: CURVE_STEPS + 1 }, (_, i) => i /
 
 interface RunObservations {
   readonly record: RunRecord;
+  /** Of all messages, also where `record` leaves out the commands. */
+  readonly pooled: RunRecord;
   readonly collector: RunCollector;
   readonly evaluation: Evaluation;
   readonly estimates: EstimateRecord;
@@ -126,7 +128,7 @@ export class Tabulation {
     for (const [cause, frames] of record.traffic.losses) this.losses.push({ protocol, cause, frames });
     for (const line of world.guests?.logLines() ?? []) this.logs.push({ protocol, ...line });
     collector.rows.appendRecorded(protocol, this.recorded);
-    collector.rows.appendMessages(protocol, record, this.messages);
+    collector.rows.appendMessages(protocol, observations.pooled, this.messages);
     if (this.excerpt !== undefined) appendStateRows(this.excerpt, protocol, estimates, this.states, this.sends);
   }
 
@@ -189,11 +191,12 @@ export class Tabulation {
   private addNodes(
     protocol: string,
     world: World,
-    { record, collector, evaluation, lifetimes, totals, alignment, coherence }: RunObservations,
+    { record, pooled, collector, evaluation, lifetimes, totals, alignment, coherence }: RunObservations,
   ): void {
     const { positions, floorHeightM } = this.built;
     const hops = hopsToGateway(world);
-    const expected = record.expectedByNode();
+    const expected = pooled.expectedByNode();
+    const flows = [...totals.flows, ...(totals.commands?.flows ?? [])];
     const { byNode } = collector;
     world.spec.nodes.forEach(({ name, isGateway }, node) => {
       const { battery } = world.spec.nodes[node];
@@ -215,7 +218,7 @@ export class Tabulation {
         transmissions: byNode.transmissions[node],
         deliveries: byNode.deliveries[node],
         expectedDeliveries: expected[node],
-        settledDeliveryRatio: findWorstNode(totals.flows.map((byNode) => byNode[node]))?.pdr ?? Number.NaN,
+        settledDeliveryRatio: findWorstNode(flows.map((byNode) => byNode[node]))?.pdr ?? Number.NaN,
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,

@@ -13,7 +13,9 @@ import {
   isQuietRun,
   isSilentRun,
   MAX_EXTRA_MISS_RATE,
+  MIN_COMMAND_PDR,
   MIN_RELATIVE_PDR,
+  pooledCommandPdr,
   pooledMissRate,
   pooledPdr,
   sumReliability,
@@ -26,7 +28,7 @@ export interface TargetShortfall {
   readonly failing: TargetFailure;
   /** Its PDR or miss rate. */
   readonly share: number;
-  /** The best arm's value; `undefined` if the fixed miss limit `allowed` applies. */
+  /** The best arm's value; `undefined` if the fixed limit `allowed` applies. */
   readonly best: number | undefined;
   readonly allowed: number | undefined;
   /** Present if it fails by its PDR, and would otherwise fail by its misses. */
@@ -52,7 +54,8 @@ export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule
   const hasEvaluationRuns = tuning.judging.some((position) => arm.worlds[position] !== undefined);
   const failing = hasEvaluationRuns ? checkTarget(own, best, rule.question) : undefined;
   if (failing === undefined) return { state: "counts", failure: undefined };
-  const allowed = failing === "missed" ? absoluteMissLimit(own, best, rule.question.mayMiss) : undefined;
+  const missLimit = failing === "missed" ? absoluteMissLimit(own, best, rule.question.mayMiss) : undefined;
+  const allowed = failing === "commands" ? MIN_COMMAND_PDR : missLimit;
   const isAbsolute = failing === "silent" || allowed !== undefined;
   const reference = (choice: TuningChoice) => (failing === "missed" ? choice.fewestMisses : choice.bestDelivery);
   // Earlier choices for this candidate were tested too, so share alpha among them.
@@ -73,7 +76,7 @@ export function testEligibility(arm: Arm, tuning: TuningResult, rule: TuningRule
     state: isOut ? "out" : "doubt",
     failure: {
       failing,
-      share: failing === "undelivered" ? pooledPdr(own) : pooledMissRate(own),
+      share: (failing === "undelivered" ? pooledPdr : failing === "commands" ? pooledCommandPdr : pooledMissRate)(own),
       best: failing === "undelivered" ? best.pdr : allowed === undefined ? best.missed : undefined,
       allowed,
       ...(alsoMisses && { alsoMisses }),
@@ -91,6 +94,10 @@ function excessPerRun(arm: Arm, { choices, judging }: TuningResult, failing: Tar
       return own === undefined || best === undefined ? [] : (getExcess(own, best) ?? []);
     });
   if (failing === "silent") return { excesses: perRun(arm, (own) => (isSilentRun(arm, own) ? 1 : 0)), limit: 0.5 };
+  if (failing === "commands") {
+    const shortfall = ({ commandDeliveryRatio: pdr }: Measures) => (typeof pdr === "number" ? allowed! - pdr : null);
+    return { excesses: perRun(arm, shortfall), limit: 0 };
+  }
   if (failing === "undelivered") {
     const shortfall = (own: Measures, best: Measures) =>
       isQuietRun(own)

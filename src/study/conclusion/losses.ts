@@ -5,16 +5,16 @@ import { sumOf } from "../../../models/base/sums.ts";
 import { HOLDS } from "../../run/expect/check.ts";
 import { MULTIPLES } from "../../run/expect/short-runs.ts";
 import { splitGroupPath } from "../../run/metrics/metric-columns.ts";
-import { WORST_PDR } from "../../run/metrics/registry.ts";
+import { COMMAND_PDR, WORST_PDR } from "../../run/metrics/registry.ts";
 import { type HitCount, wilsonInterval } from "../../run/statistics/wilson-interval.ts";
 import { pairBySeed } from "../comparison-policies.ts";
 import { hitCounts, valuesBySeed } from "../estimate.ts";
 import type { Arm } from "../study.ts";
 import { type CheckedLimit, type Limit, PDR_METRICS, type StudyObjective } from "./question.ts";
 
-/** Whether a metric is a PDR, of the network, a group or the worst node. */
+/** Whether a metric is a PDR, of the network, a group, the worst node or the commands. */
 export const isDeliveryRatio = (metric: string): boolean =>
-  metric === WORST_PDR || PDR_METRICS.includes(splitGroupPath(metric)?.column.path ?? metric);
+  metric === WORST_PDR || metric === COMMAND_PDR || PDR_METRICS.includes(splitGroupPath(metric)?.column.path ?? metric);
 
 /** Whether an objective asks for the highest delivery ratio. */
 export function isByLosses({ metric, isMoreBetter }: StudyObjective): boolean {

@@ -17,6 +17,8 @@ export const MAX_EXTRA_CHANGE_MISS_RATE = 0.2;
 const FEW_EVENTS = 2;
 /** Absolute limit, even if all protocols miss as much. Our choice. */
 export const MAX_MISS_RATE = 0.1;
+/** The same limit holds for lost commands. */
+export const MIN_COMMAND_PDR = 1 - MAX_MISS_RATE;
 
 /** A run's misses without the events that began too late to be detected, if the result has those figures. */
 export function countSettledMisses(measures: Measures): RunMisses | null {
@@ -36,6 +38,8 @@ export class ReliabilityTotals {
   holdsStates = false;
   deliveries = 0;
   expectedDeliveries = 0;
+  commandsDue = 0;
+  commandsLost = 0;
   missed = 0;
   events = 0;
   /** `events` without the duplicates for several subscribers. */
@@ -55,6 +59,9 @@ export class ReliabilityTotals {
     const { settledDeliveries: settled, settledDeliveryRatio } = measures;
     this.deliveries += settled ? Math.round(settled * settledDeliveryRatio!) : measures.deliveries;
     this.expectedDeliveries += settled || measures.expectedDeliveries;
+    const due = measures.commandDeliveriesDue ?? 0;
+    this.commandsDue += due;
+    this.commandsLost += Math.round(due * (1 - (measures.commandDeliveryRatio ?? 1)));
     const misses = countSettledMisses(measures);
     if (misses === null) return;
     this.missed += misses.missed;
@@ -93,10 +100,21 @@ export interface BestReliability {
 }
 
 /** Why an arm fails the target. */
-export type TargetFailure = "silent" | "undelivered" | "missed";
+export type TargetFailure = "silent" | "undelivered" | "missed" | "commands";
 
 export function pooledPdr({ deliveries, expectedDeliveries }: ReliabilityTotals): number {
   return expectedDeliveries === 0 ? 0 : deliveries / expectedDeliveries;
+}
+
+/** Returns 1 if no command was due. */
+export function pooledCommandPdr({ commandsLost, commandsDue }: ReliabilityTotals): number {
+  return commandsDue === 0 ? 1 : 1 - commandsLost / commandsDue;
+}
+
+/** As with alarms, a few losses pass unless they are half of all. */
+export function losesCommands(totals: ReliabilityTotals): boolean {
+  const isFew = totals.commandsLost <= FEW_EVENTS && totals.commandsLost < totals.commandsDue / 2;
+  return pooledCommandPdr(totals) < MIN_COMMAND_PDR && !isFew;
 }
 
 /** Returns 0 if there were no events. */

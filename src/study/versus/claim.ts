@@ -2,7 +2,15 @@
 
 import { ln } from "../../../models/base/maths.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { LIFETIME, MEAN_CURRENT, MESSAGES_SAVED, MISSED_ALARMS, UNDERSTOOD } from "../../run/metrics/registry.ts";
+import {
+  COMMAND_LATENCY,
+  COMMAND_PDR,
+  LIFETIME,
+  MEAN_CURRENT,
+  MESSAGES_SAVED,
+  MISSED_ALARMS,
+  UNDERSTOOD,
+} from "../../run/metrics/registry.ts";
 import { comparePaired } from "../../run/statistics/paired-comparison.ts";
 import { chooseCostMetric, type Decision, STUDY_ALPHA } from "../conclusion/index.ts";
 import { chooseErrorMetric, EQUAL_ERROR_FACTOR, isErrorMetric, toNormalisedError } from "../error-metric.ts";
@@ -23,10 +31,12 @@ import { judgedPdr, type Objection } from "./objection.ts";
 export const QUALITIES = {
   pdr: { factor: 1.1, amount: 0.02 },
   missed: { factor: 1.25, amount: 0.02 },
+  commandPdr: { factor: 1.1, amount: 0.02 },
   understood: { factor: 1.1, amount: 0.02 },
   error: { factor: EQUAL_ERROR_FACTOR, amount: 0.0025 },
   accuracy: { factor: EQUAL_ERROR_FACTOR, amount: 0.01 },
   latency: { factor: 1.5, amount: 0.1 },
+  commandLatency: { factor: 1.5, amount: 0.1 },
 };
 /** Traffic is a notable gain or price from this factor on. Our choice. */
 const TRAFFIC_FACTOR = 2;
@@ -81,6 +91,8 @@ export function chooseAspects({ study, rule, isAsked }: Decision): readonly (rea
     // Some changes of state are always missed, and the accuracy counts them.
     ...(error === "accuracy" ? { accuracy: error } : { missed: MISSED_ALARMS, ...(error && { error }) }),
     latency: asked.find((metric) => metric.startsWith("latencyS.")) ?? "latencyS.p90",
+    commandPdr: COMMAND_PDR,
+    commandLatency: asked.find((metric) => metric.startsWith("commandLatencyS.")) ?? COMMAND_LATENCY,
   };
   return Object.entries(metrics) as [Aspect, string][];
 }
@@ -130,7 +142,9 @@ export function contrast(
     const { factor, amount } = QUALITIES[aspect];
     const judged = (arm: Arm): RunQuantity => (aspect === "pdr" ? judgedPdr(arm) : { metric });
     const means = [a, b].map((arm) => estimateMetric(arm, judged(arm), method)!.mean);
-    const losses = means.map((value) => (["pdr", "accuracy", "understood"].includes(aspect) ? 1 - value : value));
+    const losses = means.map((value) =>
+      ["pdr", "commandPdr", "accuracy", "understood"].includes(aspect) ? 1 - value : value,
+    );
     // The amount of an error is a share of the readings' range.
     const amounts = [a, b].map((arm, i) =>
       aspect === "error" ? (estimateMetric(arm, toNormalisedError(metric), method)?.mean ?? 0) : means[i],
@@ -194,7 +208,7 @@ export function findClaim(
     (contrast) => contrast !== main && !(isOfTexts && contrast.aspect === "messages"),
   );
   const isGain = ({ outcome, isUncertain }: Contrast): boolean => outcome === "better" && !isUncertain;
-  const qualities = pick(others, "pdr", "missed", "error", "accuracy", "latency");
+  const qualities = pick(others, "pdr", "missed", "commandPdr", "error", "accuracy", "latency", "commandLatency");
   // Less traffic is worth naming only where it gains nothing else, and fewer messages never without more bytes.
   const traffic = pick(others, "bytes", "messages").find(
     (contrast) =>

@@ -1,7 +1,7 @@
 /** The one condition for claiming a gain: both sides are known to do the job, on the same uncongested link. */
 
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { MESSAGES_SAVED, MISSED_ALARMS, MISSED_ALL_CLEARS } from "../../run/metrics/registry.ts";
+import { COMMAND_PDR, MESSAGES_SAVED, MISSED_ALARMS, MISSED_ALL_CLEARS } from "../../run/metrics/registry.ts";
 import { CONGESTION_LOAD } from "../../run/recorders/channel-load.ts";
 import { type DecisionEntry, PDR_METRICS, writtenLimits } from "../conclusion/index.ts";
 import { chooseErrorMetric } from "../error-metric.ts";
@@ -23,7 +23,7 @@ const OF_RIVAL_MIN = 0.75;
 
 /** Why the costs of two sides show no gain. */
 export interface Objection {
-  readonly cause: "pdr" | "missed" | "all-clears" | "link" | "congestion" | "unknown-misses";
+  readonly cause: "pdr" | "missed" | "all-clears" | "commands" | "link" | "congestion" | "unknown-misses";
   /** The positions of the sides that lose too much or congest the channel; empty for the other causes. */
   readonly failing: readonly (0 | 1)[];
 }
@@ -81,6 +81,7 @@ function findObjection(study: Study, sides: readonly [Side, Side]): Objection | 
       alarmed.map((arm) => meanOf(arm, MISSED_ALARMS)).map((share) => (share === undefined ? share : 1 - share)),
     ],
     ["all-clears", [MISSED_ALL_CLEARS], arms.map((arm) => 1 - (meanOf(arm, MISSED_ALL_CLEARS) ?? 0))],
+    ["commands", [COMMAND_PDR], arms.map((arm) => meanOf(arm, COMMAND_PDR))],
   ] as const;
   for (const [cause, metrics, done] of jobs) {
     const needed = Math.max(DONE_MIN, ...done.map((share = 0) => OF_RIVAL_MIN * share));

@@ -95,6 +95,8 @@ function failureClause({ failure, arm, missedLimits, state }: BarredArm): string
   const { failing, share, best, allowed } = failure;
   if (failing === "silent") return isInference(arm) ? "generates no token" : "reports no messages";
   if (failing === "undelivered") return `has a PDR of ${formatJudgedShare(share)} (best: ${formatJudgedShare(best!)})`;
+  if (failing === "commands")
+    return `has a command PDR of ${formatJudgedShare(share)} (needed: ${formatJudgedShare(allowed!)})`;
   const limit = allowed === undefined ? `best: ${formatJudgedShare(best!)}` : `allowed: ${formatJudgedShare(allowed)}`;
   const events = sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind);
   return `misses ${formatJudgedShare(share)} of the ${events} (${limit})`;

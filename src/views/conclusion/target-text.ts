@@ -12,6 +12,7 @@ import {
   MAX_EXTRA_CHANGE_MISS_RATE,
   MAX_EXTRA_MISS_RATE,
   MAX_MISS_RATE,
+  MIN_COMMAND_PDR,
   MIN_RELATIVE_PDR,
   poseQuestion,
   sumReliability,
@@ -26,9 +27,12 @@ export function targetText(study: Study): string {
   const { verdict, arms } = study;
   const { mayMiss } = verdict ?? {};
   const question = poseQuestion(study);
-  const pdr = !question.checksPdr
+  const readings = !question.checksPdr
     ? "it reports no messages"
     : `its PDR is below ${formatShare(MIN_RELATIVE_PDR)} of the best`;
+  const pdr = question.checksCommands
+    ? `${readings}, or its command PDR is below ${formatShare(MIN_COMMAND_PDR)}`
+    : readings;
   if (question.mayMiss === 1 || arms.some((arm) => arm.worlds.some((run) => typeof run?.fairness === "number")))
     return pdr;
   if (mayMiss === undefined && arms.some((arm) => sumReliability(arm).holdsStates))
@@ -94,6 +98,7 @@ function failedTargetLabel(entry: DecisionEntry): readonly string[] {
       : [];
   if (failure.failing === "silent") return [isInference(arm) ? "tokens > 0" : "messages > 0"];
   if (failure.failing === "undelivered") return [`PDR ≥ ${formatShare(MIN_RELATIVE_PDR)} of the best`];
+  if (failure.failing === "commands") return [`command PDR ≥ ${formatShare(MIN_COMMAND_PDR)}`];
   const missed = `missed ${sumReliability(arm).holdsStates ? "changes" : eventNoun(arm.kind)}`;
   return [
     failure.allowed === undefined

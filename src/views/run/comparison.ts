@@ -131,6 +131,7 @@ function deliveryGroup(all: readonly Metrics[]): MetricGroup {
       ...metricRows(all, "latencyS"),
       // Without encoding latency, the breakdown adds nothing.
       ...(all.some((m) => (m.encodingLatencyS?.max ?? 0) > 0) ? metricRows(all, ...LATENCY_PARTS) : []),
+      ...metricRows(all, "commands", "commandDeliveriesDue", "commandDeliveryRatio", "commandLatencyS"),
       // With one sink, the spread time equals the latency.
       ...(sinks === 1 ? [] : metricRows(all, "spreadS")),
       // With sensors, it is among the costs of suppression.

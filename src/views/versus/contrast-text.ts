@@ -98,6 +98,8 @@ const QUALITY_WORDS: { readonly [aspect in Aspect]?: readonly [string, string] }
   error: ["more error", "less error"],
   accuracy: ["more accuracy", "less accuracy"],
   latency: ["more latency", "less latency"],
+  commandPdr: ["a higher command PDR", "a lower command PDR"],
+  commandLatency: ["slower commands", "faster commands"],
 };
 
 /** A gain or a price: "95 % fewer bytes", "more error (4.3 against 0.81 %)". */

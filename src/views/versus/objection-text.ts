@@ -11,6 +11,7 @@ const FAILURES = {
   pdr: ["loses too many messages", "lose too many messages"],
   missed: ["misses too many alarms", "miss too many alarms"],
   "all-clears": ["misses too many all-clears", "miss too many all-clears"],
+  commands: ["loses too many commands", "lose too many commands"],
   congestion: ["congests the channel", "congest the channel"],
 } as const;
 

@@ -5,12 +5,13 @@
  * uplink, but must acknowledge a confirmed one. Otherwise `onTimer` repeats it until its transmissions are used up.
  */
 
+import { NO_BYTES } from "../../../../models/base/bytes.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import type { PlainData } from "../../../host.ts";
 import { DeviceAdr, type DeviceAdrState } from "../../../lorawan/device-adr.ts";
 import { FCNT_MODULUS } from "../../../lorawan/link-adr-commands.ts";
 import type { LorawanHost } from "../../../lorawan-host.ts";
-import { type DataFrame, encodeFrame } from "./frame.ts";
+import { APPLICATION_PORT, type DataFrame, encodeFrame } from "./frame.ts";
 
 export interface UplinkSettings {
   /** From the end of an uplink to RX2. */
@@ -30,8 +31,6 @@ export const UPLINK_TIMER = 0;
 const RX_WINDOW_US = 196_608;
 /** Wait of 1 to 3 s after RX2 before retransmitting a confirmed uplink (RETRANSMIT_TIMEOUT). */
 const RETRY = { leastUs: US_PER_S, spreadUs: 2 * US_PER_S } as const;
-/** FPort; applications may use 1 to 223. */
-const PORT = 1;
 
 type UplinkState = {
   readonly waiting: Uint8Array[];
@@ -99,8 +98,10 @@ export class ClassAMac {
     this.#host.setTimer(UPLINK_TIMER, delayUs, "LoRaWAN receive windows");
   }
 
-  onDownlink({ options, acknowledges }: DataFrame): void {
+  onDownlink({ options, acknowledges, hasMore }: DataFrame): void {
     this.#adr.onDownlink(options);
+    // An empty uplink fetches the next downlink, unless another uplink is due (LoRaMac-node, LmHandler.c: `McpsIndication`).
+    if (hasMore && this.queued === 0) this.publish(NO_BYTES);
     if (this.#state.current === null || (this.#settings.isConfirmed && !acknowledges)) return;
     this.#host.cancelTimer(UPLINK_TIMER);
     this.#finish();
@@ -138,7 +139,7 @@ export class ClassAMac {
       device: this.#devAddr,
       acknowledges: false,
       counter: this.#state.counter,
-      port: PORT,
+      port: payload.length === 0 ? undefined : APPLICATION_PORT,
       payload,
     });
     this.#state.counter = (this.#state.counter + 1) % FCNT_MODULUS;

@@ -26,12 +26,17 @@ export interface DataFrame extends AdrFields {
   readonly device: number;
   /** The ACK bit. */
   readonly acknowledges: boolean;
+  /** The FPending bit of a downlink: more are waiting. */
+  readonly hasMore?: boolean | undefined;
   /** FCnt, 0 to 65535. */
   readonly counter: number;
   /** `undefined` for a frame without payload. */
   readonly port: number | undefined;
   readonly payload: Uint8Array;
 }
+
+/** The FPort of readings and commands; applications may use 1 to 223. */
+export const APPLICATION_PORT = 1;
 
 /** Header, FPort and MIC. */
 export const OVERHEAD_BYTES = 13;
@@ -41,6 +46,7 @@ const FOPTS_OFFSET = 8;
 const FCTRL_ADR = 0x80;
 const FCTRL_ADR_ACK_REQ = 0x40;
 const FCTRL_ACK = 0x20;
+const FCTRL_FPENDING = 0x10;
 const FCTRL_FOPTS_LEN = 0x0f;
 /** Indexed by MType; the others are join or proprietary frames. */
 const MESSAGE_TYPES: readonly (Pick<DataFrame, "direction" | "isConfirmed"> | undefined)[] = [
@@ -66,6 +72,7 @@ export function encodeFrame(frame: DataFrame): Uint8Array {
     (frame.isAdaptive ? FCTRL_ADR : 0) |
     (frame.asksForAnswer ? FCTRL_ADR_ACK_REQ : 0) |
     (acknowledges ? FCTRL_ACK : 0) |
+    (frame.hasMore ? FCTRL_FPENDING : 0) |
     options.length;
   view.setUint16(6, counter, true);
   bytes.set(options, FOPTS_OFFSET);
@@ -89,6 +96,7 @@ export function decodeFrame(bytes: Uint8Array): DataFrame | undefined {
     acknowledges: (bytes[5] & FCTRL_ACK) !== 0,
     isAdaptive: (bytes[5] & FCTRL_ADR) !== 0 || undefined,
     asksForAnswer: (bytes[5] & FCTRL_ADR_ACK_REQ) !== 0 || undefined,
+    hasMore: (bytes[5] & FCTRL_FPENDING) !== 0 || undefined,
     counter: view.getUint16(6, true),
     options: portAt > FOPTS_OFFSET ? bytes.subarray(FOPTS_OFFSET, portAt) : undefined,
     port: portAt < endAt ? bytes[portAt] : undefined,

@@ -30,12 +30,8 @@ export function withLorawanFallback<G extends Parameters>(
       ...((site.hasNetworkServer ? inactiveOnLora(values as unknown as MqttValues, site) : []) as InactiveRules<G>),
       ...(model.inactiveSettings?.(values, site) ?? []),
     ],
-    build(values, context) {
-      if (!isLora(context)) return model.build(values, context);
-      if (context.addressed === undefined) return lorawan.build(settingsOf(values), context);
-      const problem = "on LoRa, MQTT runs as LoRaWAN uplinks, which do not support traffic.to";
-      throw new ProtocolSettingError(problem, [], "use mqtt-sn or send-all");
-    },
+    build: (values, context) =>
+      isLora(context) ? lorawan.build(settingsOf(values), context) : model.build(values, context),
     notes: (values, context) =>
       isLora(context) ? [LORAWAN_NOTE, ...lorawan.notes(settingsOf(values), context)] : model.notes(values, context),
     diagnosticTraits: (values, context) =>

@@ -4,6 +4,7 @@ import type { InactiveRules } from "../../../../models/base/inactive-rule.ts";
 import { choice, describe, flag, integer, type Values } from "../../../../models/base/parameters.ts";
 import { DEFAULT_NETWORK_SERVER, type NetworkServerName, networkServers } from "../../../lorawan/adr-algorithms.ts";
 import type { ProtocolSite } from "../../framework/protocol-profile.ts";
+import type { DestinationTopics } from "../mqtt/destination-topics.ts";
 import { DELTA_PARAMETER, inactivePayloadSettings, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import type { NumericIds } from "../numeric-ids.ts";
 import type { SampleReporterSettings } from "../sample-reporter.ts";
@@ -84,11 +85,24 @@ export function inactiveLorawanSettings(values: LorawanValues, site: ProtocolSit
 
 // Configuration shared by all nodes of a LoRaWAN network.
 
+export interface CommandSettings {
+  /** Their format, and the topics on which the network server takes them. */
+  readonly topics: DestinationTopics;
+  /** The number that may wait for one device. */
+  readonly queued: number;
+  /** The longest frame that reaches every device. */
+  readonly frameBytes: number;
+  /** Whether devices always listen (class C). */
+  readonly isImmediate: boolean;
+}
+
 export interface LorawanNetwork {
   /** Device addresses by name. */
   readonly addresses: NumericIds;
   readonly reporter: SampleReporterSettings;
   readonly uplinks: UplinkSettings;
+  /** Set if the gateways send commands. */
+  readonly commands: CommandSettings | undefined;
   readonly server: NetworkServerName;
   /** Whether devices join at every boot; `undefined`: only after a power loss. */
   readonly joins: boolean | undefined;

@@ -40,6 +40,11 @@ export class DestinationTopics {
     );
   }
 
+  /** Of a payload. */
+  get longestBytes(): number {
+    return this.encode(0, { origin: "", timestampMs: 0, value: this.#traffic.sizeBytes }).length;
+  }
+
   topicOf(destination: Address): string {
     return TEMPLATE.topicFor(this.#traffic.names[destination]);
   }

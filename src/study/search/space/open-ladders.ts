@@ -29,6 +29,7 @@ export function findOpenLadders(scenario: Scenario, protocol: string): OpenLadde
   const traits: LadderFacts["traits"] = {
     ...(!hasWindows(readable) && { unitThreshold: false }),
     sinkOnly: settings.audience.who === "sink" && !hasDownlinks,
+    sinkSubscribes: settings.audience.who === "sink",
     readings: !hasOnlyTraffic && !hasWindows(readable) && String(settings.sensor.kind) !== "text",
     ...(findRadio(settings.radio.kind)?.server === undefined && { lorawan: false }),
   };

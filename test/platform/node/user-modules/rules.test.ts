@@ -429,3 +429,13 @@ describe("rules for frames", () => {
     expect(() => resultIn(folderWith(PASSING, "route: flood, forward: plumtree"))).toThrow("Plumtree");
   });
 });
+
+it("rules see no command, which travels and counts as without them", () => {
+  const module = `outgoing(frame, node) { node.always("no command", frame.origin !== "gateway"); node.send(frame); }`;
+  const folder = folderWith(module, "route: flood");
+  const set = ["traffic={ kind: periodic, every: 20 s, size: 9 B, from: gateways, to: random }"];
+  const figures = ({ metrics }) => [metrics.commandDeliveryRatio, metrics.forwards, metrics.bytesOnAir];
+  const own = resultIn(folder, ...set);
+  expect([own.violations, own.metrics.commandDeliveryRatio]).toEqual([[], 1]);
+  expect(figures(own)).toEqual(figures(stockIn(folder, ...set)));
+});

@@ -14,6 +14,7 @@ export type ScenarioObject = {
   tieShuffle?: number;
   outOfRange?: "refuse" | "simulate";
   oversizedMessages?: "refuse" | "simulate";
+  commandMetrics?: "separate" | "pooled";
   nodes?: NodesSettings | null | number;
   topology?: Topology;
   radio?: Radio;

@@ -1,6 +1,7 @@
 /** Specification of a world: everything that a run needs, independent of the protocol. */
 
 import type { Processor } from "../models/accelerator/processor.ts";
+import type { JointSamples } from "../models/base/joint-samples.ts";
 import type { BatteryModel } from "../models/battery/battery.ts";
 import type { Board } from "../models/board/board.ts";
 import type { Movement } from "../models/mobility/track.ts";
@@ -36,6 +37,8 @@ export interface NodeSpec {
   readonly panel?: Panel | undefined;
   /** `undefined`: no sensor. */
   readonly sensor: SensorSeries | undefined;
+  /** Its further sensors, whose latest readings go with each sample of `sensor`. */
+  readonly otherSensors?: readonly SensorSeries[] | undefined;
   /** Set if its generated messages have destinations (`traffic.to`), in place of the subscribers. */
   readonly destinations?: Destinations;
   /** Simulation time of the boot. */
@@ -54,6 +57,8 @@ export interface WorldSpec {
   /** Unix time at simulation time 0. */
   readonly epochMs: number;
   readonly nodes: readonly NodeSpec[];
+  /** The codes by which protocols get the samples of nodes with other sensors. */
+  readonly joint?: JointSamples | undefined;
   /** By node at time 0, for nodes to read; the medium has its own. */
   readonly positions?: readonly Position[] | undefined;
   readonly movement?: Movement | undefined;

@@ -7,6 +7,9 @@ export interface LevelLimits {
   readonly hysteresis?: number;
 }
 
+/** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */
+export type AlarmLimits = LevelLimits | { readonly change: number; readonly withinUs: number };
+
 /** Whether a reading is in alarm, given whether the previous one was. NaN is no alarm. */
 export function isInAlarm(value: number, { low, high, hysteresis = 0 }: LevelLimits, wasInAlarm: boolean): boolean {
   const margin = wasInAlarm ? hysteresis : 0;

@@ -3,13 +3,10 @@
  * Each quantity is quantised as by an ADC, and the step counts are the digits of a mixed-radix integer, so no lookup table is needed.
  */
 
-/** A quantity and its quantisation. */
-export interface QuantisedQuantity {
-  readonly name: string;
-  /** "" if unknown. */
-  readonly unit: string;
-  /** Operating range, relative to which changes are measured. */
-  readonly range: readonly [low: number, high: number];
+import { type MeasuredQuantity, Quantities } from "./quantities.ts";
+
+/** A quantity and its quantisation. Changes are measured relative to its range. */
+export interface QuantisedQuantity extends MeasuredQuantity {
   /** The value of step 0. */
   readonly low: number;
   readonly step: number;
@@ -19,14 +16,12 @@ export interface QuantisedQuantity {
 
 const MAX_PACKED = Number.MAX_SAFE_INTEGER;
 
-export class PackedQuantities {
-  readonly all: readonly QuantisedQuantity[];
-
+export class PackedQuantities extends Quantities<QuantisedQuantity> {
   /** @throws RangeError if the packed value would exceed the safe integer range */
   constructor(all: readonly QuantisedQuantity[]) {
     if (all.reduce((product, { steps }) => product * steps, 1) > MAX_PACKED)
       throw new RangeError("Too many steps to encode in one number.");
-    this.all = all;
+    super(all);
   }
 
   /** Quantises and packs readings, clamping each to its limits. */
@@ -65,14 +60,6 @@ export class PackedQuantities {
       restB = (restB - countB) / steps;
     }
     return largest;
-  }
-
-  /** "temperature 61.2 °C, humidity 40 %". */
-  format(packed: number): string {
-    const readings = this.readingsOf(packed);
-    return this.all
-      .map(({ name, unit }, i) => `${name} ${Number(readings[i].toPrecision(4))}${unit === "" ? "" : ` ${unit}`}`)
-      .join(", ");
   }
 }
 

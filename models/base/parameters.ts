@@ -140,6 +140,8 @@ export interface Interval<P extends Quantity | Numeric = Quantity | Numeric> ext
 export interface List<P extends Parameter = Parameter> extends ParameterBase {
   readonly type: "list";
   readonly of: P;
+  /** Each entry has its own unit of sensor values, which it keeps under `unit`. */
+  readonly hasOwnUnits?: true;
   readonly minimumLength?: number;
   readonly maximumLength?: number;
   readonly default?: readonly unknown[];

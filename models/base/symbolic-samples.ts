@@ -1,12 +1,12 @@
 /** Samples whose numeric value encodes a text, several quantities or a window of a signal. */
-import type { PackedQuantities } from "./packed-quantities.ts";
+import type { Quantities } from "./quantities.ts";
 import { type SignalWindows, stateOfValue } from "./signal-windows.ts";
 import type { TextTable } from "./text-table.ts";
 
 /** Decoders of sample values; all are absent for scalar readings. */
 export interface SampleSymbols {
   readonly texts?: TextTable | undefined;
-  readonly quantities?: PackedQuantities | undefined;
+  readonly quantities?: Quantities | undefined;
   readonly signal?: SignalWindows | undefined;
 }
 

@@ -1,105 +1,44 @@
 /**
- * Encodes several quantities as one vector, with one level-coded segment per quantity (see `level-codebook.ts`).
+ * Encodes the samples of a sensor of kind `quantities`, with one level-coded segment per quantity.
  * The distance between two samples is the mean change of their quantities, each relative to its range. Binding a full-length vector per
  * quantity to its name and bundling them gives the same result up to noise, since unrelated vectors are nearly orthogonal.
  */
 
-import { cosineDistance } from "../base/cosine-distance.ts";
-import type { Codeword, Encoder } from "../base/encoder.ts";
-import type { PackedQuantities } from "../base/packed-quantities.ts";
 import { defineModel, describe } from "../base/parameters.ts";
+import type { Quantities } from "../base/quantities.ts";
 import { deriveKey } from "../base/random.ts";
 import type { Work } from "../base/work.ts";
 import { type EncoderContext, EncoderError } from "./encoder-model.ts";
 import { LevelCodebook } from "./level-codebook.ts";
 import { levelWork } from "./level-hdc.ts";
 import { modelCostSettings, withModelWork } from "./model-cost.ts";
+import { SegmentedEncoder } from "./segmented-encoder.ts";
 
-/** A sample stored as one level per quantity; the components are built lazily. */
-class BundledCodeword implements Codeword {
-  readonly levels: Uint16Array;
-  readonly #codebooks: readonly LevelCodebook[];
-  #components: Int8Array | undefined;
-
-  constructor(levels: Uint16Array, codebooks: readonly LevelCodebook[]) {
-    this.levels = levels;
-    this.#codebooks = codebooks;
-  }
-
-  get components(): Int8Array {
-    if (this.#components === undefined) {
-      const segmentLength = this.#codebooks[0].dimensions;
-      const components = new Int8Array(segmentLength * this.#codebooks.length);
-      this.#codebooks.forEach((codebook, i) => {
-        components.set(codebook.codeword(this.levels[i]).components, i * segmentLength);
-      });
-      this.#components = components;
-    }
-    return this.#components;
-  }
-}
-
-export class LevelBundleEncoder implements Encoder {
-  readonly dimensions: number;
-  readonly work: Work;
-  readonly #quantities: PackedQuantities;
-  /** One per quantity, all of equal dimension. */
-  readonly #codebooks: readonly LevelCodebook[];
+export class LevelBundleEncoder extends SegmentedEncoder {
   readonly #steps: number;
-  readonly #readings: Float64Array;
 
-  constructor(quantities: PackedQuantities, codebooks: readonly LevelCodebook[], work: Work) {
-    this.#quantities = quantities;
-    this.#codebooks = codebooks;
-    this.#steps = codebooks[0].levels - 1;
-    this.#readings = new Float64Array(codebooks.length);
-    this.dimensions = codebooks[0].dimensions * codebooks.length;
-    this.work = work;
+  /** @param codebooks one per quantity, all of equal dimension */
+  constructor(quantities: Quantities, codebooks: readonly LevelCodebook[], work: Work) {
+    const steps = codebooks[0].levels - 1;
+    const segments = quantities.all.map(({ range: [low, high] }, i) => ({
+      codebook: codebooks[i],
+      levelOf: (reading: number) =>
+        Math.min(steps, Math.max(0, Math.floor(((reading - low) / (high - low)) * steps + 0.5))),
+      valueOf: (level: number) => low + ((high - low) * level) / steps,
+    }));
+    super(quantities, segments, work);
+    this.#steps = steps;
   }
 
-  encode(value: number): Codeword {
-    this.#quantities.readingsOf(value, this.#readings);
-    const levels = Uint16Array.from(this.#quantities.all, ({ range: [low, high] }, i) => {
-      const share = (this.#readings[i] - low) / (high - low);
-      return Math.min(this.#steps, Math.max(0, Math.floor(share * this.#steps + 0.5)));
-    });
-    return new BundledCodeword(levels, this.#codebooks);
-  }
-
-  distance(a: Codeword, b: Codeword): number {
-    if (!(a instanceof BundledCodeword && b instanceof BundledCodeword))
-      return cosineDistance(a.components, b.components);
+  protected levelDistance(a: readonly number[], b: readonly number[]): number {
     let sum = 0;
-    for (let i = 0; i < a.levels.length; i++) sum += Math.abs(a.levels[i] - b.levels[i]);
-    return sum / (this.#steps * a.levels.length);
-  }
-
-  decode(components: Int8Array): number {
-    const levels = this.#nearestLevels(components);
-    if (levels === undefined) return Number.NaN;
-    return this.#quantities.numberOf(
-      this.#quantities.all.map(({ range: [low, high] }, i) => low + ((high - low) * levels[i]) / this.#steps),
-    );
-  }
-
-  recognise(components: Int8Array): Codeword {
-    const levels = this.#nearestLevels(components);
-    return levels === undefined ? { components } : new BundledCodeword(levels, this.#codebooks);
+    for (let i = 0; i < a.length; i++) sum += Math.abs(a[i] - b[i]);
+    return sum / (this.#steps * a.length);
   }
 
   /** Always NaN: the mean change of several quantities has no unit. */
   distanceInSensorUnits(): number {
     return Number.NaN;
-  }
-
-  /** `undefined` if a segment matches no level, i.e. the vector is from another encoder. */
-  #nearestLevels(components: Int8Array): Uint16Array | undefined {
-    if (components.length !== this.dimensions) return undefined;
-    const segmentLength = this.#codebooks[0].dimensions;
-    const levels = this.#codebooks.map((codebook, i) =>
-      codebook.nearestLevel(components.subarray(i * segmentLength, (i + 1) * segmentLength)),
-    );
-    return levels.includes(-1) ? undefined : Uint16Array.from(levels);
   }
 }
 

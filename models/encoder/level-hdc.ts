@@ -4,7 +4,7 @@
  */
 
 import type { Codeword, Encoder } from "../base/encoder.ts";
-import { choice, defineModel, describe, integer, quantity, type Values } from "../base/parameters.ts";
+import { choice, defineModel, describe, integer, quantity, real, type Values } from "../base/parameters.ts";
 import type { Work } from "../base/work.ts";
 import { type EncoderContext, EncoderError, requireReadings } from "./encoder-model.ts";
 import { encodeAndCompare, WorkCounter } from "./kernels/counted-kernels.ts";
@@ -47,8 +47,29 @@ const parameters = describe({
     exclusiveMinimum: 0,
     optional: true,
   }),
+  segments: {
+    type: "list",
+    optional: true,
+    doc: "The further dimensions for each of otherSensors, in their order. Left out: those that equal its deadband.",
+    of: {
+      type: "group",
+      doc: "A segment of the vector.",
+      members: {
+        dimensions: integer({ doc: "Its length; must be even.", minimum: 2, maximum: 65_536 }),
+        range: {
+          type: "interval",
+          doc: "The readings that it covers, as plain numbers.",
+          of: real({ doc: "A reading." }),
+          strict: true,
+        },
+        threshold: real({ doc: "A larger cosine distance within the segment passes the filter.", minimum: 0 }),
+      },
+    },
+  },
   ...modelCostSettings,
 });
+
+export type LevelHdcSettings = Values<typeof parameters>;
 
 /** `range: auto` widens the range of the early samples by this fraction, half on each side. */
 const AUTO_WIDENING = 0.5;
@@ -61,7 +82,7 @@ export class LevelHdcEncoder implements Encoder {
   readonly range: readonly [number, number];
   readonly levels: number;
   readonly levelWidth: number;
-  readonly #codebook: LevelCodebook;
+  readonly codebook: LevelCodebook;
   readonly #levelsPerUnit: number;
 
   constructor(codebook: LevelCodebook, low: number, high: number, work: Work) {
@@ -71,13 +92,13 @@ export class LevelHdcEncoder implements Encoder {
     this.low = low;
     this.high = high;
     this.range = [low, high];
-    this.#codebook = codebook;
+    this.codebook = codebook;
     this.#levelsPerUnit = (codebook.levels - 1) / (high - low);
     this.work = work;
   }
 
   encode(value: number): Codeword {
-    return this.#codebook.codeword(this.levelOf(value));
+    return this.codebook.codeword(this.levelOf(value));
   }
 
   /**
@@ -97,16 +118,16 @@ export class LevelHdcEncoder implements Encoder {
   }
 
   distance(a: Codeword, b: Codeword): number {
-    return this.#codebook.distance(a, b);
+    return this.codebook.distance(a, b);
   }
 
   decode(components: Int8Array): number {
-    const level = this.#codebook.nearestLevel(components);
+    const level = this.codebook.nearestLevel(components);
     return level < 0 ? Number.NaN : this.valueOf(level);
   }
 
   recognise(components: Int8Array): Codeword {
-    return this.#codebook.recognise(components);
+    return this.codebook.recognise(components);
   }
 
   distanceInSensorUnits(distance: number): number {
@@ -144,7 +165,7 @@ function resolveRange(range: readonly [number, number] | "auto", context: Encode
   return [low - margin, high + margin];
 }
 
-function build(values: Values<typeof parameters>, context: EncoderContext): LevelHdcEncoder {
+function build(values: LevelHdcSettings, context: EncoderContext): LevelHdcEncoder {
   requireReadings(context);
   const { dimensions } = values;
   requireEven(dimensions);

@@ -123,6 +123,8 @@ export interface SensorContext {
   text(path: string): string;
   /** Returns a file in chunks if it exceeds the maximum string length, otherwise `undefined`. */
   readonly long?: ((path: string) => Iterable<string> | undefined) | undefined;
+  /** For one of `otherSensors`: the sensor at whose times it is read. */
+  readonly first?: Sensor | undefined;
 }
 
 /** A configured sensor model, which creates each node's series. */

@@ -13,6 +13,8 @@ export type SampleTimes = Pick<SensorSeries, "count" | "timeUs" | "countBefore">
 export interface MeasuredSeries extends SampleTimes, Pick<SensorSeries, "read"> {
   /** Set if it holds only one in this many of the sensor's samples. */
   readonly stride?: number;
+  /** Like `read`, where that is cheaper if the values need to be valid only until the next call. */
+  readAhead?: SensorSeries["read"];
 }
 
 export interface SensingNode {

@@ -89,7 +89,9 @@ function findRefusal(site: Site, deadband: string | number): InvalidSetting | un
     return refuse(
       `the sensor ${other}`,
       NUMERIC_SENSORS,
-      "list the protocols instead, such as protocols: [mqtt, resonance]. For a log, `resonance init FILE` drafts them",
+      other === "quantities"
+        ? "write one quantity as sensor, and the rest under otherSensors. For a log, `resonance init FILE --value A,B` drafts that"
+        : "list the protocols instead, such as protocols: [mqtt, resonance]. For a log, `resonance init FILE` drafts them",
     );
   if (!surveySources(site.settings).hasSensors)
     return refuse(

@@ -20,6 +20,8 @@ const ISO_TIME = /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?(Z|[+-]\d{
 const ALARM_RULES = ["outside", "above", "below", "rate"];
 
 /** Suitable encoders for sensors that do not produce scalar readings. */
+const OTHER_SENSOR_NAME = /^\p{L}[\p{L}\p{N}_-]{0,31}$/u;
+
 const REQUIRED_ENCODERS: { readonly [sensor: string]: string } = {
   text: "a text encoder: letter-grams, distilled, minilm, sentence, use-lite or network",
   quantities: "a multivariate encoder: level-bundle",
@@ -27,7 +29,12 @@ const REQUIRED_ENCODERS: { readonly [sensor: string]: string } = {
 
 /** Checks a file's structure, before its values are decoded. */
 export function checkStructure(root: FreeSettings): InvalidSetting[] {
-  return [...checkTopologyOrPlacement(root), ...checkProtocolNames(root), ...checkAlarm(root)];
+  return [
+    ...checkTopologyOrPlacement(root),
+    ...checkProtocolNames(root),
+    ...checkAlarm(root),
+    ...checkOtherSensors(root),
+  ];
 }
 
 /** Refuses the settings that only a stored scenario may have. */
@@ -95,7 +102,7 @@ function kindOf(written: unknown): unknown {
 /** By kind of sensor, what a filter's number means where the samples have no single unit. */
 const UNITLESS_VALUES: { readonly [sensor: string]: string } = {
   quantities:
-    "a plain number that is a share of each quantity's range, such as 0.0125 for 0.5 °C of 40 °C, since the quantities have several units",
+    "a plain number that is a share of each quantity's range, such as 0.0125 for 0.5 °C of 40 °C, since the quantities have several units. For a deadband in each unit, use otherSensors",
   text: "a plain number, since texts have no unit",
 };
 
@@ -221,6 +228,23 @@ function checkAlarm({ audience }: FreeSettings): InvalidSetting[] {
       isSettings(entry) ? checkRule(entry.alarm, ["audience", "perNode", i, "alarm"]) : [],
     ),
   ];
+}
+
+/** A name is part of a metric's path, and a key in messages, where the first sensor's is `value`. */
+function checkOtherSensors({ otherSensors }: FreeSettings): InvalidSetting[] {
+  const entries = Array.isArray(otherSensors) ? otherSensors.map(sectionOf) : [];
+  return entries.flatMap(({ name, alarm }, i): InvalidSetting[] => {
+    const path = ["otherSensors", i];
+    const isTaken = name === "value" || entries.findIndex((entry) => entry.name === name) < i;
+    const isValid = typeof name !== "string" || (OTHER_SENSOR_NAME.test(name) && !isTaken);
+    const expected = isTaken
+      ? "a name that no other sensor has; value is the first one's"
+      : "a letter, and then up to 31 letters, digits, _ or -";
+    return [
+      ...(isValid ? [] : [{ path: [...path, "name"], about: "value", expected } as const]),
+      ...checkRule(alarm, [...path, "alarm"]),
+    ];
+  });
 }
 
 function checkRule(alarm: unknown, path: SettingPath): InvalidSetting[] {

@@ -151,7 +151,7 @@ export function encoderOf({ encoder }: FreeSettings, root: FreeSettings): unknow
  * A filter on quantised readings sends, on average, halfway between two steps. The range is widened until the deadband lies there.
  * @returns `undefined` if the encoder's steps are too wide
  */
-function fitFilter(
+export function fitFilter(
   { deadband, low, high, unit, steps }: Scale,
   keepsRange: boolean,
   anchors: readonly Anchor[] = [],

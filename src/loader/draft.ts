@@ -50,6 +50,11 @@ function expandWrittenSite(draft: Draft): void {
   // Gateways are counted before their number can be assumed.
   countGateways(draft);
   expandSite(root);
+  if (Array.isArray(root.otherSensors) && root.otherSensors.length === 0) delete root.otherSensors;
+  if (Array.isArray(root.otherSensors))
+    root.otherSensors = root.otherSensors.map((own) =>
+      sectionOf(own).value === undefined ? own : { kind: "csv", ...own },
+    );
   if (root.tune === "auto") root.tune = {};
   // This answer to the question about a log's nodes names no column.
   const { node, ...oneNode } = sectionOf(root.sensor);

@@ -28,15 +28,42 @@ export function detectLogFormat(
   return importers?.detectFormat(sensor, logOpener(inputs), isStored);
 }
 
-/** A scenario with the settings of {@link detectLogFormat}. */
+/** A scenario with the settings of {@link detectLogFormat}, for each column that it reads. */
 export function withLogFormat(scenario: Scenario, inputs: OpenedInputs): Scenario {
   const { settings, readable, written } = scenario;
   const detected = detectLogFormat(settings.sensor, inputs, written.resolved === true);
   if (detected === undefined) return scenario;
-  const definedFields = Object.fromEntries(Object.entries(detected.format).filter(([, value]) => value !== undefined));
+  const otherSensors = withColumnFormats(settings, inputs);
+  const readableOthers = (readable.otherSensors as readonly object[] | undefined)?.map((own, i) => {
+    const { format } = otherSensors![i] as { format?: object };
+    return format === undefined ? own : { ...own, format: definedFields(format) };
+  });
   return deepFreeze({
     ...scenario,
-    settings: { ...settings, sensor: { ...settings.sensor, ...(detected as object) } },
-    readable: { ...readable, sensor: { ...(readable.sensor as object), ...detected, format: definedFields } },
+    settings: {
+      ...settings,
+      sensor: { ...settings.sensor, ...(detected as object) },
+      ...(otherSensors && { otherSensors }),
+    },
+    readable: {
+      ...readable,
+      sensor: { ...(readable.sensor as object), ...detected, format: definedFields(detected.format) },
+      ...(readableOthers && { otherSensors: readableOthers }),
+    },
   });
+}
+
+/** Detects the format of each further column of a log, unless it or the sensor states one. */
+export function withColumnFormats(
+  { sensor, otherSensors }: Pick<Settings, "sensor" | "otherSensors">,
+  inputs: OpenedInputs,
+): Settings["otherSensors"] {
+  return otherSensors?.map((own) => {
+    if (String(own.kind) !== "csv" || own.kind !== sensor.kind) return own;
+    return { ...own, ...(detectLogFormat({ ...sensor, ...own } as Settings["sensor"], inputs, false) as object) };
+  });
+}
+
+function definedFields(settings: object): object {
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }

@@ -7,6 +7,7 @@ import type { Parameter } from "../../models/base/parameters.ts";
 import type { Sensor } from "../../models/sensor/sensor.ts";
 import { SetupError } from "../run/base/setup-error.ts";
 import { type Goals, readGoals } from "../run/expect/goals.ts";
+import { buildOtherSensors } from "../run/site/other-sensors.ts";
 import { buildSensor } from "../run/site/sensor.ts";
 import { SettingsDecoder, settingDefault } from "../scenario/decode.ts";
 import {
@@ -17,13 +18,13 @@ import {
 } from "../scenario/description.ts";
 import type { RebaseFiles } from "../scenario/network-overrides.ts";
 import { printQuantity } from "../scenario/quantity.ts";
-import type { DerivedSetting, FittedVectors, Settings } from "../scenario/resolved.ts";
+import type { DerivedSetting, FittedVectors, OtherSensorSettings, Settings } from "../scenario/resolved.ts";
 import { valueAt, withValue } from "../scenario/shape.ts";
 import type { Answer, InvalidSetting, SettingPath } from "../scenario/value-error.ts";
 import { checkStructure, parseEpochMs } from "./cross-checks.ts";
 import type { WrittenDeadband } from "./deadband-threshold.ts";
 import { type OpenedInputs, type ReadFile, readInputFiles } from "./input-files.ts";
-import { detectLogFormat } from "./input-formats.ts";
+import { detectLogFormat, withColumnFormats } from "./input-formats.ts";
 import { listRows, type Row } from "./row.ts";
 
 /** Derives or asks for one left-out setting. `rules/index.ts` lists them all. */
@@ -84,6 +85,13 @@ export interface SiteSensor {
   readonly settings: FreeSettings & Settings["sensor"];
   /** The sensor itself, if it gives numbers that are known before a run. */
   readonly facts: Sensor | undefined;
+}
+
+/** One of `otherSensors`, as it is read beside the site's first sensor. */
+export interface SiteOtherSensor {
+  readonly path: SettingPath;
+  readonly settings: OtherSensorSettings;
+  readonly facts: Sensor;
 }
 
 /** The sensors of numbers that need no file. */
@@ -164,6 +172,21 @@ export class Site {
     return this.#sensors;
   }
 
+  /** @throws SetupError or SettingError if they cannot be read */
+  get otherSensors(): readonly SiteOtherSensor[] {
+    const [first] = this.settings.otherSensors === undefined ? [] : this.sensors;
+    // Without a sensor of numbers, the set-up refuses them.
+    if (first?.facts?.summarise === undefined) return [];
+    const { path, facts: sensor } = first;
+    const otherSensors = withColumnFormats(this.settings, this.inputs);
+    const built = buildOtherSensors(
+      otherSensors!,
+      { path, sensor, settings: this.#withFormat(first.settings, path) },
+      this.inputs.text,
+    );
+    return built.map(({ settings, sensor: facts }, index) => ({ path: ["otherSensors", index], settings, facts }));
+  }
+
   /** The sensors of numbers. */
   get facts(): readonly Sensor[] {
     return this.sensors.flatMap(({ facts }) => facts ?? []);
@@ -179,8 +202,12 @@ export class Site {
   buildSensor(settings: Settings["sensor"], path: SettingPath = ["sensor"]): Sensor {
     const unread = this.inputs.errors.find((error) => path.every((key, i) => key === error.path[i]));
     if (unread !== undefined) throw new SetupError(unread.path, unread.found!, unread.expected, unread.hint);
+    return buildSensor(this.#withFormat(settings, path), this.inputs.text, path);
+  }
+
+  #withFormat(settings: Settings["sensor"], path: SettingPath): Settings["sensor"] {
     const detected = path.length === 1 ? detectLogFormat(settings, this.inputs, false) : undefined;
-    return buildSensor({ ...settings, ...(detected as object) }, this.inputs.text, path);
+    return { ...settings, ...(detected as object) };
   }
 
   /** Whether a setting is neither written nor derived. */

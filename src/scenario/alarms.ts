@@ -1,8 +1,7 @@
 /** What an audience's settings say about alarms. */
 
 import type { LevelLimits } from "../../models/base/limit-alarm.ts";
-import type { FreeSettings } from "./description.ts";
-import type { AudienceSettings } from "./resolved.ts";
+import type { AudienceSettings, Settings } from "./resolved.ts";
 import { sectionOf } from "./shape.ts";
 
 export type TestAlarmSettings = Exclude<AudienceSettings["testAlarms"], "off" | undefined>;
@@ -12,9 +11,15 @@ export function testAlarmsOf({ testAlarms }: AudienceSettings): TestAlarmSetting
   return testAlarms === "off" ? undefined : testAlarms;
 }
 
-/** Whether an audience, written out or decoded, names an alarm. */
-export function namesAlarm(audience: FreeSettings): boolean {
-  return [audience, audience.perNode].flat().some((rules) => sectionOf(rules).alarm !== undefined);
+/** Whether a scenario, written out or decoded, names an alarm. */
+export function namesAlarm({ audience, otherSensors }: { audience?: unknown; otherSensors?: unknown }): boolean {
+  const owners = [audience, sectionOf(audience).perNode, otherSensors].flat();
+  return owners.some((rules) => sectionOf(rules).alarm !== undefined);
+}
+
+/** Whether any node has an alarm on a level, and not only on a rate. */
+export function hasLevelAlarm({ audience, otherSensors = [] }: Pick<Settings, "audience" | "otherSensors">): boolean {
+  return [audience, ...(audience.perNode ?? []), ...otherSensors].some(({ alarm }) => levelLimitsOf(alarm));
 }
 
 /** The normal range of an alarm on a level; `undefined` for none, or one on a rate. */

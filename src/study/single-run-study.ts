@@ -18,6 +18,7 @@ export function runAsStudy(result: RunResult): Study {
     version,
     code: "",
     sensorUnit,
+    ...(result.otherUnits && { otherUnits: result.otherUnits }),
     nodes,
     ...(radio !== undefined && { radio }),
     ...(result.radioRate && { radioRate: result.radioRate }),

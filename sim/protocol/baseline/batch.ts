@@ -4,6 +4,7 @@ import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import type { Host } from "../../host.ts";
 import { type Heartbeat, type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
+import { countAlarms } from "../semantic-filter/crossings.ts";
 import { heartbeatDelayUs } from "../semantic-filter/report-rate-limit.ts";
 import { BATCH_BYTES_MAX, hasTimestamp, type PayloadChoice, toPayloadForm } from "./payload.ts";
 
@@ -55,6 +56,6 @@ export function batchNotes(
       : `the batch holds ${capacity.readings} readings`;
   const what = isSymbolic(context) ? "Samples" : "Readings";
   const wait = `${what} are batched for up to ${batch / US_PER_S} s, or until ${full}.`;
-  if (context.alarmOf === undefined) return [wait];
+  if (countAlarms(context) === 0) return [wait];
   return [`${wait} They are sent at once when a reading enters or leaves an alarm.`];
 }

@@ -1,6 +1,7 @@
 /** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
 
 import { exceedsDeadband } from "../../../models/base/encoder.ts";
+import { jointOf } from "../../../models/base/joint-samples.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { Host, PlainData, SampleBlock, Work } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
@@ -55,7 +56,7 @@ export function deadbandNotes(settings: DeadbandSettings, context: ProtocolConte
   if (signal !== undefined) return windowNotes(settings, context);
   if (delta === undefined) return [];
   if (texts !== undefined) return [repeatNote(settings)];
-  if (quantities !== undefined) {
+  if (quantities !== undefined && jointOf(context) === undefined) {
     const bands = quantities.all.map(({ name, unit, range: [low, high] }) => {
       return `${name} ${Number((delta * (high - low)).toPrecision(3))}${unit === "" ? "" : ` ${unit}`}`;
     });

@@ -8,9 +8,9 @@ import type { HookName, RulePort } from "./hooked-node.ts";
 
 /** A sample that has just been encoded. */
 export interface RuleSample {
-  /** The reading, after any smoothing. For a text, several quantities or a window, it is only a code. */
+  /** The reading of `sensor`, after any smoothing. For a text, several quantities or a window, it is only a code. */
   readonly value: number;
-  /** Its cosine distance from the filter's reference, usually the last state sent; 0 while there is none. */
+  /** Its cosine distance from the filter's reference, usually the last state sent; 0 while there is none, and 2 if one of `otherSensors` has left its deadband. */
   readonly distance: number;
   /** The setting `threshold`. */
   readonly threshold: number;

@@ -3,7 +3,7 @@
 import type { Diagnostic } from "../../../models/base/diagnostics/diagnostic.ts";
 import type { Encoder } from "../../../models/base/encoder.ts";
 import type { InactiveRules } from "../../../models/base/inactive-rule.ts";
-import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
+import type { AlarmLimits } from "../../../models/base/limit-alarm.ts";
 import type { Model, Parameters, Values } from "../../../models/base/parameters.ts";
 import type { RadioRemedies } from "../../../models/base/radio-remedies.ts";
 import type { RngKey } from "../../../models/base/random.ts";
@@ -49,9 +49,6 @@ export interface ReportTimes {
   /** Whether a reading that starts or ends an alarm passes the filter. Default: no. */
   readonly sendsCrossings?: boolean;
 }
-
-/** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */
-export type AlarmLimits = LevelLimits | { readonly change: number; readonly withinUs: number };
 
 /** Scenario information available while building a protocol. */
 export interface ProtocolContext extends SampleSymbols {

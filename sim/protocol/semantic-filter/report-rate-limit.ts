@@ -3,13 +3,13 @@
  * The limit is bypassed when an alarm starts or ends. As in firmware, nodes are configured with the alarm limits.
  */
 
-import { isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts";
-import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
+import { type JointSamples, jointOf } from "../../../models/base/joint-samples.ts";
 import { US_PER_MS } from "../../../models/base/units.ts";
 import type { Host, PlainData, SampleBlock } from "../../host.ts";
-import type { AlarmLimits, ReportTimes } from "../framework/protocol-model.ts";
+import type { ReportTimes } from "../framework/protocol-model.ts";
 import { TIMER } from "../framework/timers.ts";
-import { type AlarmContext, crossedLimitsOf, crossesLimit } from "./crossings.ts";
+import { AlarmWatch, type AlarmWatchState } from "./alarm-watch.ts";
+import { type AlarmContext, watchedAlarms } from "./crossings.ts";
 
 /** Our choice: delays the heartbeat so that a reading due at the same time replaces it. */
 const HEARTBEAT_GRACE_US = 1_000_000;
@@ -25,13 +25,11 @@ export function heartbeatDelayUs(host: Pick<Host, "heartbeatDelayUs">, intervalU
   return host.heartbeatDelayUs?.(intervalUs, idleUs) ?? intervalUs;
 }
 
-export interface RateLimitSettings {
+export interface RateLimitSettings extends Omit<AlarmContext, "reportTimes"> {
   /** Minimum interval between reports, µs. */
   readonly apartUs: number;
-  /** Alarm limits by node name, if any. */
-  readonly alarmOf?: ((node: string) => AlarmLimits | undefined) | undefined;
-  /** The limits whose crossings pass the filter, by node name. */
-  readonly crossedOf?: (node: string) => LevelLimits | undefined;
+  /** Whether a reading that starts or ends an alarm passes the filter. */
+  readonly sendsCrossings?: boolean | undefined;
 }
 
 /**
@@ -39,16 +37,13 @@ export interface RateLimitSettings {
  * @param reports only `changes` are rate-limited
  */
 export function rateLimitSettings(context: AlarmContext, reports: "changes" | "samples"): RateLimitSettings {
-  const { reportTimes, alarmOf } = context;
-  if (reports === "samples") return { apartUs: 0, alarmOf };
-  return { apartUs: reportTimes?.apartUs ?? 0, alarmOf, crossedOf: (node) => crossedLimitsOf(context, node) };
+  const { reportTimes, alarmOf, quantities } = context;
+  if (reports === "samples") return { apartUs: 0, alarmOf, quantities };
+  return { apartUs: reportTimes?.apartUs ?? 0, alarmOf, quantities, sendsCrossings: reportTimes?.sendsCrossings };
 }
 
 /** `now`: an alarm starts or ends. `soon`: may be batched. `later`: held. */
 export type Urgency = "now" | "soon" | "later";
-
-/** Stands for infinity, which JSON lacks. */
-const INDEFINITE_US = Number.MAX_SAFE_INTEGER;
 
 /** Our choice: exceeds the rounding of timestamps to 1 ms, so that a sample taken as the interval ends supersedes the held one. */
 const HOLD_GRACE_US = 2 * US_PER_MS;
@@ -68,36 +63,27 @@ type LimiterHost = Pick<
   "name" | "clockUs" | "setTimer" | "cancelTimer" | "superseded" | "latestSample" | "sessionEvent" | "rescanSamples"
 >;
 
-type RateLimiterState = {
-  readonly held?: Change;
-  readonly latestAlarmUntilUs?: number;
-  readonly reportedAlarmUntilUs: number | null;
-  readonly rate: PlainData;
-};
+type RateLimiterState = { readonly held?: Change; readonly alarms: readonly AlarmWatchState[] };
 
 export class ReportRateLimiter {
+  /** The alarms whose crossings pass the filter. */
+  readonly crossed: readonly AlarmWatch[];
+  /** Present if the node's samples have several quantities, each with its own alarm. */
+  readonly joint: JointSamples | undefined;
   readonly #host: LimiterHost;
   readonly #minIntervalUs: number;
-  readonly #limits: AlarmLimits | undefined;
-  readonly #crossed: LevelLimits | undefined;
-  readonly #rateAlarm: RateOfChangeAlarm | undefined;
-  /** End of the alarm for the last classified reading, µs; 0 if none. */
-  #latestAlarmUntilUs: number;
-  /** The same for the last reported reading; `undefined` if none was delivered. */
-  #reportedAlarmUntilUs: number | undefined;
+  readonly #alarms: readonly AlarmWatch[];
   #held: Change | undefined;
 
-  constructor({ apartUs, alarmOf, crossedOf }: RateLimitSettings, host: LimiterHost, state?: PlainData) {
+  constructor(settings: RateLimitSettings, host: LimiterHost, state?: PlainData) {
     const saved = state as RateLimiterState | null | undefined;
+    const watched = watchedAlarms(settings, host.name);
+    this.joint = jointOf(settings);
     this.#host = host;
     this.#held = saved?.held;
-    this.#latestAlarmUntilUs = saved?.latestAlarmUntilUs ?? 0;
-    this.#minIntervalUs = apartUs;
-    this.#limits = alarmOf?.(host.name);
-    this.#crossed = crossedOf?.(host.name);
-    if (this.#limits !== undefined && "change" in this.#limits)
-      this.#rateAlarm = new RateOfChangeAlarm(this.#limits.change, this.#limits.withinUs, saved?.rate);
-    this.#reportedAlarmUntilUs = saved?.reportedAlarmUntilUs ?? undefined;
+    this.#minIntervalUs = settings.apartUs;
+    this.#alarms = watched.map((alarm, i) => new AlarmWatch(alarm, saved?.alarms[i]));
+    this.crossed = settings.sendsCrossings ? this.#alarms.filter((_, i) => !("change" in watched[i].limits)) : [];
   }
 
   /** While a change is held, the node must look at its next sample, even one that its filter would skip. */
@@ -106,12 +92,13 @@ export class ReportRateLimiter {
   }
 
   get sendsCrossings(): boolean {
-    return this.#crossed !== undefined;
+    return this.crossed.length > 0;
   }
 
-  /** Whether a reading must pass the filter, since it would start or end the alarm that was last reported. Pure. */
+  /** Whether a reading must pass the filter, since it would start or end an alarm that was last reported. Pure. */
   isCrossing(value: number): boolean {
-    return crossesLimit(value, this.#crossed, this.#reportedAlarmUntilUs === INDEFINITE_US);
+    for (let i = 0; i < this.crossed.length; i++) if (this.crossed[i].isCrossing(value)) return true;
+    return false;
   }
 
   /** The index of the first such reading in [from, to), or `to`. Pure. */
@@ -150,7 +137,7 @@ export class ReportRateLimiter {
     const sample = this.isHolding ? undefined : host.latestSample?.();
     if (sample === undefined || sample.ordinal <= sentOrdinal || !Number.isFinite(sample.value)) return false;
     const timeUs = host.clockUs();
-    if (this.#limits !== undefined) this.#latestAlarmUntilUs = this.#alarmedUntilUs(sample.value, timeUs);
+    for (const alarm of this.#alarms) alarm.classify(sample.value, timeUs);
     host.sessionEvent?.("heartbeat");
     report({ ...sample, timeUs });
     host.rescanSamples();
@@ -179,41 +166,32 @@ export class ReportRateLimiter {
   }
 
   #classify(value: number, takenAtUs: number, lastMs: number): Urgency {
-    if (this.#limits !== undefined) {
-      this.#latestAlarmUntilUs = this.#alarmedUntilUs(value, takenAtUs);
-      if (this.#reportedAlarmUntilUs === undefined || this.isAlarmEdge(takenAtUs)) return "now";
-    }
+    for (const alarm of this.#alarms) alarm.classify(value, takenAtUs);
+    if (this.#alarms.some((alarm) => alarm.isUnreported || alarm.isEdge(takenAtUs))) return "now";
     // Timestamps run ahead of the clock if several readings fall in one millisecond.
     return this.#minIntervalUs > 0 && takenAtUs - lastMs * US_PER_MS < this.#minIntervalUs ? "later" : "soon";
   }
 
   /** Whether the last offered change starts or ends an alarm. Ask before {@link markReported}. */
   isAlarmEdge(takenAtUs: number): boolean {
-    return (this.#reportedAlarmUntilUs ?? 0) > takenAtUs !== this.#latestAlarmUntilUs > takenAtUs;
+    return this.#alarms.some((alarm) => alarm.isEdge(takenAtUs));
   }
 
   /** Marks the last offered change as reported. */
   markReported(): void {
-    this.#reportedAlarmUntilUs = this.#latestAlarmUntilUs;
+    for (const alarm of this.#alarms) alarm.markReported();
   }
 
   /** Call when the last report was dropped. */
   dropped(): void {
-    this.#reportedAlarmUntilUs = undefined;
+    for (const alarm of this.#alarms) alarm.dropped();
   }
 
   snapshot(): PlainData {
-    if (this.#limits === undefined && this.#held === undefined) return null;
+    if (this.#alarms.length === 0 && this.#held === undefined) return null;
     return {
-      ...(this.#held && { held: this.#held, latestAlarmUntilUs: this.#latestAlarmUntilUs }),
-      reportedAlarmUntilUs: this.#reportedAlarmUntilUs ?? null,
-      rate: this.#rateAlarm?.snapshot() ?? null,
+      ...(this.#held && { held: this.#held }),
+      alarms: this.#alarms.map((alarm) => alarm.snapshot(this.isHolding)),
     } satisfies RateLimiterState;
-  }
-
-  #alarmedUntilUs(value: number, atUs: number): number {
-    if (this.#rateAlarm !== undefined) return Math.max(0, this.#rateAlarm.alarmEndUs(atUs, value));
-    const wasInAlarm = (this.#reportedAlarmUntilUs ?? 0) > atUs;
-    return isInAlarm(value, this.#limits as LevelLimits, wasInAlarm) ? INDEFINITE_US : 0;
   }
 }

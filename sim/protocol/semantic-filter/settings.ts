@@ -1,6 +1,7 @@
 /** Settings of the semantic filter and its smoothing, with their checks, notes and counters. */
 
 import { type Encoder, effectiveDeadband } from "../../../models/base/encoder.ts";
+import { jointOf } from "../../../models/base/joint-samples.ts";
 import { UNIT_THRESHOLD_LADDER } from "../../../models/base/ladder.ts";
 import { formatShare } from "../../../models/base/number-format.ts";
 import { choice, real, setting } from "../../../models/base/parameters.ts";
@@ -109,7 +110,9 @@ export const CLASSIFICATION_NOTE =
 
 function exampleEncoder({ texts, quantities }: ProtocolContext): string {
   if (texts !== undefined) return "{ kind: letter-grams }";
-  return quantities === undefined ? "{ kind: level-hdc, range: [20 Hz, 80 Hz] }" : "{ kind: level-bundle }";
+  return quantities === undefined || jointOf({ quantities })
+    ? "{ kind: level-hdc, range: [20 Hz, 80 Hz] }"
+    : "{ kind: level-bundle }";
 }
 
 /** Explains θ in the sensor's terms; empty if the encoder cannot convert it. */
@@ -133,7 +136,7 @@ export function thresholdNotes(
       `A text is sent when its vector (form: ${forms.join(" or ")}) is more than ${threshold} from the last one sent. ${receivers}`,
     ];
   }
-  if (quantities !== undefined) {
+  if (quantities !== undefined && jointOf({ quantities }) === undefined) {
     const count = quantities.all.length;
     const singleChange = count * threshold;
     const singleText = singleChange < 1 ? `one alone by ${formatShare(singleChange)}` : "no single one alone";

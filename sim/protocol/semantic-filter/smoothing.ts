@@ -1,23 +1,26 @@
 /** `filter.smoothing`: an exponential average of a node's samples, ahead of any protocol's filter. */
 
-import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
+import { TEMPORARY_SLOTS } from "../../../models/base/joint-samples.ts";
 import type { Host, PlainData, Protocol, ProtocolNode, Sample, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
 import { TransparentLayer, withOverrides } from "../framework/node-layer.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../framework/protocol-model.ts";
-import { crossedLimitsOf, crossesLimit } from "./crossings.ts";
+import { crossesLimit, type WatchedAlarm, watchedAlarms } from "./crossings.ts";
 
 /** Per quantity: a subtraction and a multiply-accumulate on two doubles. */
 const AVERAGE_WORK = { operations: 3, bytes: 16 };
 
+/** The blocks of samples that are read ahead take the first slots. */
+const AVERAGE_SLOT = TEMPORARY_SLOTS - 1;
+
 type Quantities = ProtocolContext["quantities"];
-type SmoothedState = { readonly averages: readonly number[]; readonly isInAlarm?: true; readonly inner: PlainData };
+type SmoothedState = { readonly averages: readonly number[]; readonly alarmBits?: number; readonly inner: PlainData };
 
 interface Smoothing {
   readonly smoothing: number;
   readonly quantities: Quantities;
-  /** The limits whose crossings the node sends, if any. */
-  readonly crossed: LevelLimits | undefined;
+  /** The alarms whose crossings the node sends. */
+  readonly crossed: readonly WatchedAlarm[];
 }
 
 /**
@@ -34,7 +37,7 @@ export function withSmoothing(protocol: Protocol, smoothing: number, context: Pr
   const settingsOf = ({ name }: Host): Smoothing => ({
     smoothing,
     quantities,
-    crossed: crossedLimitsOf(context, name),
+    crossed: context.reportTimes?.sendsCrossings ? watchedAlarms(context, name) : [],
   });
   const wrap = (host: Host, createInner: (host: Host) => ProtocolNode, own: Omit<SmoothedState, "inner">) => {
     const latestSample = (): Sample | undefined => node.smooth(host.latestSample?.());
@@ -63,9 +66,9 @@ class SmoothedNode extends TransparentLayer {
   readonly #block = { firstOrdinal: 0, values: new Float64Array(1), labels: new Uint8Array(1) };
   /** One per quantity; empty before the first sample. */
   #averages: readonly number[];
-  readonly #crossed: LevelLimits | undefined;
-  /** Of the readings before they are averaged. */
-  #isInAlarm: boolean;
+  readonly #crossed: readonly WatchedAlarm[];
+  /** A bit for each quantity whose reading is in alarm before it is averaged. */
+  #alarmBits: number;
 
   constructor(inner: ProtocolNode, { smoothing, quantities, crossed }: Smoothing, state: Omit<SmoothedState, "inner">) {
     super(inner);
@@ -73,7 +76,7 @@ class SmoothedNode extends TransparentLayer {
     this.#quantities = quantities;
     this.#crossed = crossed;
     this.#averages = state.averages;
-    this.#isInAlarm = state.isInAlarm ?? false;
+    this.#alarmBits = state.alarmBits ?? 0;
   }
 
   /** Every sample moves the average. */
@@ -84,16 +87,27 @@ class SmoothedNode extends TransparentLayer {
   override onSample({ firstOrdinal, values, labels }: SampleBlock, index: number, takenAtUs: number): void {
     const block = this.#block;
     const isMissing = !Number.isFinite(values[index]);
-    // The average starts again at a crossing, which it would otherwise delay.
-    if (crossesLimit(values[index], this.#crossed, this.#isInAlarm)) {
-      this.#isInAlarm = !this.#isInAlarm;
-      this.#averages = [];
-    }
-    if (!isMissing) this.#averages = this.#averagesWith(values[index]);
+    if (!isMissing) this.#addToAverages(values[index]);
     block.firstOrdinal = firstOrdinal + index;
-    block.values[0] = isMissing ? values[index] : this.#valueOf(this.#averages);
+    block.values[0] = isMissing
+      ? values[index]
+      : (this.#quantities?.temporaryNumberOf(this.#averages, AVERAGE_SLOT) ?? this.#averages[0]);
     block.labels[0] = labels[index];
-    if (this.inner.scanSamples(block, 0, 1) === 0) this.inner.onSample(block, 0, takenAtUs);
+    if (this.inner.scanSamples(block, 0, 1) !== 0) return;
+    if (!isMissing) block.values[0] = this.#valueOf(this.#averages);
+    this.inner.onSample(block, 0, takenAtUs);
+  }
+
+  /** A quantity's average starts again at a crossing, which it would otherwise delay. */
+  #addToAverages(value: number): void {
+    const averages = this.#averagesWith(value);
+    for (const { quantity, limits, joint } of this.#crossed) {
+      const reading = joint?.readingOf(value, quantity) ?? value;
+      if (!crossesLimit(reading, limits, (this.#alarmBits & (1 << quantity)) !== 0)) continue;
+      this.#alarmBits ^= 1 << quantity;
+      averages[quantity] = reading;
+    }
+    this.#averages = averages;
   }
 
   /** The latest sample as the wrapped node has seen it. */
@@ -107,7 +121,11 @@ class SmoothedNode extends TransparentLayer {
   }
 
   snapshot(): SmoothedState {
-    return { averages: this.#averages, ...(this.#isInAlarm && { isInAlarm: true }), inner: this.inner.snapshot() };
+    return {
+      averages: this.#averages,
+      ...(this.#alarmBits !== 0 && { alarmBits: this.#alarmBits }),
+      inner: this.inner.snapshot(),
+    };
   }
 
   #averagesWith(value: number): number[] {

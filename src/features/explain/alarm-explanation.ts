@@ -7,6 +7,7 @@ import { quotedText } from "../../../models/base/text-table.ts";
 import { quoted } from "../../../models/data/table/name-text.ts";
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
+import type { BuiltWorld } from "../../run/plan/built-world.ts";
 import type { TimePhrases } from "../../run/text/run-dates.ts";
 import { formatFigure, formatReading, formatTimes } from "../../run/text/text-format.ts";
 import { type AlarmRule, alarmBounds } from "../../run/truth/alarm-intervals.ts";
@@ -14,7 +15,7 @@ import type { UpdateSeries } from "../../run/truth/detection.ts";
 import { rulesFor } from "../../run/truth/evaluation-rules.ts";
 import { ordinalAt, textAt } from "../../run/truth/subject-events.ts";
 import { describeSensorFaults } from "./active-faults.ts";
-import { type Alarm, SINK_SLOT } from "./alarms.ts";
+import { type Alarm, alarmViews, SINK_SLOT } from "./alarms.ts";
 import { type Cause, embedCause, explainStall } from "./frame-losses.ts";
 import { type Journey, traceJourneys } from "./message-journeys.ts";
 import { findWaits } from "./message-waits.ts";
@@ -38,6 +39,8 @@ interface AlarmContext {
   readonly recorder: RunRecorder;
   readonly world: World;
   readonly alarm: Alarm;
+  /** That of the alarm's quantity. */
+  readonly view: BuiltWorld;
   readonly untilUs: number;
   readonly when: TimePhrases;
 }
@@ -69,7 +72,10 @@ export function explainAlarm(
   }
   const { grace } = recorder.built.audience.rules;
   const decidedUs = Math.min(untilUs, Number.isFinite(alarm.heardUs) ? alarm.heardUs + 1 : alarm.endUs + grace);
-  const context = { recorder, world, alarm, untilUs: decidedUs, when: recorder.timePhrases.near(alarm.beginUs) };
+  const view = alarmViews(recorder.built).find(
+    ({ audience }) => audience.rules.quantity?.index === alarm.quantity?.index,
+  )!;
+  const context = { recorder, world, alarm, view, untilUs: decidedUs, when: recorder.timePhrases.near(alarm.beginUs) };
   const causes = describeMessages(context);
   const sentences = [
     headline(recorder.built.world.nodes[alarm.node], alarm, recorder.timePhrases),
@@ -84,7 +90,7 @@ export function explainAlarm(
 /** "Alarm of node-3 after 21 h 40 min, for 20 s: missed." */
 export function headline(
   { name, sensor }: NodeSpec,
-  { beginUs, endUs, heardUs, state, reports = [] }: Alarm,
+  { beginUs, endUs, heardUs, state, quantity, reports = [] }: Alarm,
   when: TimePhrases,
 ): string {
   const outcome =
@@ -92,7 +98,7 @@ export function headline(
   const others = new Set(reports.map(({ node }) => node)).size - 1;
   const alarm = others > 0 ? `Incident at ${name} and ${formatCountOf(others, "other node")}` : `Alarm of ${name}`;
   const what = state === undefined ? alarm : `Change of ${name} to ${quoted(state)}`;
-  return `${what}${quoteTextAt(sensor, beginUs)} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${outcome}.`;
+  return `${what}${quantity ? ` (${quantity.name})` : ""}${quoteTextAt(sensor, beginUs)} ${when.at(beginUs)}, for ${formatRoundedDuration(endUs - beginUs)}: ${outcome}.`;
 }
 
 /** The text that a sensor wrote at an instant, in brackets; "" unless it wrote exactly one. */
@@ -105,6 +111,8 @@ function quoteTextAt(sensor: NodeSpec["sensor"], atUs: number): string {
 /** Outages and sensor faults of the node and the subscribers during the alarm. */
 function describeOutages({ recorder, world, alarm, untilUs, when }: AlarmContext): readonly string[] {
   const outages = describeOutagesIn(world, [alarm.node, ...recorder.sinks], [alarm.beginUs, untilUs], when);
+  // A sensor's faults affect only the first quantity.
+  if (alarm.quantity !== undefined) return outages;
   const sensors = describeSensorFaults(world.spec.faults, { node: alarm.node, fromUs: alarm.beginUs, untilUs }, when);
   const [reported, truth] = sensors.length === 0 ? [] : recorder.readingsOf(alarm);
   if (reported === undefined || reported === truth) return [...outages, ...sensors];
@@ -172,6 +180,8 @@ function suppressionReason(context: AlarmContext, untilUs: number): Cause {
   const comparison = recorder.comparisonOf({ node, beginUs });
   if (comparison === undefined) return { text: "; why is not known" };
   const { found, limit } = comparison;
+  if (alarm.quantity !== undefined)
+    return { text: found > limit ? "; why is not known" : ": no quantity had changed by more than its deadband" };
   if (found > limit)
     return {
       text: `, though its first one exceeded the threshold (${formatFigure(found)} > ${formatFigure(limit)}); why is not known`,
@@ -233,10 +243,11 @@ function describeDelay(context: AlarmContext, { publishedUs }: Journey, row: num
 /** The subscribers' estimate, if it explains a late or missed detection. */
 function describeEstimate(context: AlarmContext): readonly string[] {
   const { recorder, alarm, untilUs, when } = context;
-  const { built, names } = recorder;
+  const { names } = recorder;
+  const built = context.view;
   if (built.audience.rules.bySubject === true && alarm.state === undefined) return describeMisreading(context);
   const sinks = formatNameList([...recorder.sinks].map((node) => names[node]));
-  const estimates = recorder.sinkEstimates(alarm.node, untilUs);
+  const estimates = recorder.sinkEstimates(alarm.node, untilUs, built);
   if (alarm.state !== undefined) return describeHeldState(context, sinks, estimates);
   if (alarm.heardUs < Number.POSITIVE_INFINITY) return describeDetection(context, sinks, estimates);
   const before = lastBefore(estimates, alarm.beginUs);
@@ -293,13 +304,13 @@ function describeHeldState(
 }
 
 /** The reading that triggered detection, if it was taken outside the alarm. */
-function describeDetection({ recorder, alarm, when }: AlarmContext, sinks: string, estimates: UpdateSeries): string[] {
+function describeDetection({ view, alarm, when }: AlarmContext, sinks: string, estimates: UpdateSeries): string[] {
   const last = lastBefore(estimates, alarm.heardUs + 1);
   if (last < 0 || Number.isNaN(estimates.value(last))) return [];
   const takenUs = estimates.takenUs(last);
   if (takenUs >= alarm.beginUs && takenUs < alarm.endUs) return [];
   const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
-  const value = formatReading(estimates.value(last), recorder.built);
+  const value = formatReading(estimates.value(last), view);
   return [`${sinks} detected it from ${which} reading, ${value}, received ${when.at(estimates.atUs(last))}.`];
 }
 

@@ -6,8 +6,9 @@ import type { BuiltWorld } from "../../run/plan/built-world.ts";
 import { EstimateRecord } from "../../run/recorders/estimate-record.ts";
 import type { EventIntervals } from "../../run/truth/detection.ts";
 import { isSubscribed } from "../../run/truth/evaluated-subscribers.ts";
-import { type EvaluationInput, hasLimit, rulesFor } from "../../run/truth/evaluation-rules.ts";
+import { type EvaluationInput, hasLimit, type OtherQuantity, rulesFor } from "../../run/truth/evaluation-rules.ts";
 import { EventFinder, GroundTruth } from "../../run/truth/ground-truth.ts";
+import { quantityViews, withEvents } from "../../run/truth/quantity-views.ts";
 import { isSubjectEvents } from "../../run/truth/subject-events.ts";
 
 /** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */
@@ -20,6 +21,8 @@ export interface Alarm {
   readonly endUs: number;
   /** Detection time; `Infinity` if missed. */
   readonly heardUs: number;
+  /** Present if it is the alarm of one of `otherSensors`. */
+  readonly quantity?: OtherQuantity;
   /** The new state, if the alarm is a change of state. */
   readonly state?: string;
   /** If it is an incident, which `node` reported first: the events of all nodes that make it up. */
@@ -27,6 +30,18 @@ export interface Alarm {
 }
 
 const NO_EVENTS: EventIntervals = { startUs: new Float64Array(), endUs: new Float64Array() };
+
+/** The world as each quantity with alarms sees it. The other functions here take one of these. */
+export function alarmViews(built: BuiltWorld): BuiltWorld[] {
+  const { world, audience, context } = built;
+  return withEvents(quantityViews({ nodes: world.nodes, rules: audience.rules })).map(({ nodes, rules }) => {
+    const { quantity } = rules;
+    if (quantity === undefined) return built;
+    const { sensorUnit: _first, ...common } = context;
+    const own = { ...common, ...(quantity.unit && { sensorUnit: quantity.unit }) };
+    return { ...built, world: { ...world, nodes }, audience: { ...audience, rules }, context: own };
+  });
+}
 
 /** Finds the ground-truth alarms that a node must report to another, independent of the protocol. */
 export function findAlarmEvents(built: BuiltWorld, node: number): EventIntervals {
@@ -39,6 +54,10 @@ export function findAlarmEvents(built: BuiltWorld, node: number): EventIntervals
   const finder = new EventFinder(truth, rulesFor(rules, node).alarm);
   truth.eachStep((atUs, value) => finder.step(atUs, value));
   return finder.events() ?? NO_EVENTS;
+}
+
+function quantityField({ audience: { rules } }: BuiltWorld): Pick<Alarm, "quantity"> {
+  return rules.quantity === undefined ? {} : { quantity: rules.quantity };
 }
 
 function incidentsOf(built: BuiltWorld, node: number) {
@@ -55,11 +74,13 @@ function evaluateIncidents(built: BuiltWorld, record: EstimateRecord, node: numb
     beginUs,
     endUs: incidents.endUs[i],
     heardUs: beginUs + (delaysUs.get(i) ?? Infinity),
+    ...quantityField(built),
     reports: incidents.reports[i].map((report) => ({
       node: report.node,
       beginUs: report.startUs,
       endUs: report.endUs,
       heardUs: detections.get(report)?.atUs ?? Infinity,
+      ...quantityField(built),
     })),
   }));
 }
@@ -119,6 +140,13 @@ export function evaluateAlarms(
   const { signal, subjects } = world.nodes[node].sensor ?? {};
   return Array.from(events.startUs, (beginUs, i): Alarm => {
     const state = signal && isSubjectEvents(events) ? subjects!.nameOf(events.subjects[i]) : undefined;
-    return { node, beginUs, endUs: events.endUs[i], heardUs: heardUs[i], ...(state !== undefined && { state }) };
+    return {
+      node,
+      beginUs,
+      endUs: events.endUs[i],
+      heardUs: heardUs[i],
+      ...quantityField(built),
+      ...(state !== undefined && { state }),
+    };
   });
 }

@@ -21,7 +21,7 @@ import { formatFigure } from "../../run/text/text-format.ts";
 import { dateToInterval, type ParsedDate, type RunInterval } from "../../run/text/time-parser.ts";
 import { messageName, parseMessageName } from "../message-name.ts";
 import { explainAlarm } from "./alarm-explanation.ts";
-import { evaluateAlarms, findAlarmEvents, findOnsets } from "./alarms.ts";
+import { alarmViews, evaluateAlarms, findAlarmEvents, findOnsets } from "./alarms.ts";
 import { MINUTE_US } from "./bursts.ts";
 import { explainFalseDeath, findFalseDeaths } from "./false-deaths.ts";
 import { type Cause, limitSentences, type Queue } from "./frame-losses.ts";
@@ -232,10 +232,13 @@ function resolveInterval(built: BuiltScenario, requested: number | ParsedDate): 
 
 /** Alarms that begin in the interval; for a single node, falls back to the alarm active then. */
 function alarmInquiries(built: BuiltScenario, interval: RunInterval, only?: number): readonly Inquiry[] {
-  const current = (only === undefined ? [...built.world.nodes.keys()] : [only]).flatMap((node) => {
-    const events = findAlarmEvents(built, node);
-    const onsets = findOnsets(built, node, events);
+  const nodes = only === undefined ? [...built.world.nodes.keys()] : [only];
+  const watched = alarmViews(built).flatMap((view) => nodes.map((node) => ({ view, node })));
+  const current = watched.flatMap(({ view, node }) => {
+    const events = findAlarmEvents(view, node);
+    const onsets = findOnsets(view, node, events);
     const all = Array.from(events.startUs, (beginUs, i) => ({
+      view,
       node,
       beginUs,
       endUs: events.endUs[i],
@@ -249,7 +252,13 @@ function alarmInquiries(built: BuiltScenario, interval: RunInterval, only?: numb
     // The alarm's outcome is final by then.
     const untilUs = Math.min(built.world.durationUs, event.endUs + built.audience.rules.grace + 1);
     const explain = (recorder: RunRecorder, world: World) => {
-      const alarms = evaluateAlarms(built, recorder.record, event.node, findAlarmEvents(built, event.node), untilUs);
+      const alarms = evaluateAlarms(
+        event.view,
+        recorder.record,
+        event.node,
+        findAlarmEvents(event.view, event.node),
+        untilUs,
+      );
       return explainAlarm(recorder, world, alarms.find(({ beginUs }) => beginUs === event.beginUs)!, untilUs);
     };
     return { fromUs: event.beginUs - TRACE_LEAD_US, untilUs, readings: event.onsets, explain };

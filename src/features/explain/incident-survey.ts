@@ -22,7 +22,7 @@ import type { BuiltScenario } from "../../run/setup/build.ts";
 import { routingTree } from "../../run/site/relay-loss.ts";
 import { formatElapsedTime } from "../../run/text/run-dates.ts";
 import { headline } from "./alarm-explanation.ts";
-import { type Alarm, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
+import { type Alarm, alarmViews, evaluateAlarms, findAlarmEvents } from "./alarms.ts";
 import { BurstDetector, MINUTE_US } from "./bursts.ts";
 import { findFalseDeaths } from "./false-deaths.ts";
 import { findMissedDestinations, type LostMessage } from "./missed-destinations.ts";
@@ -220,8 +220,8 @@ export function* surveyRun(
     ({ node }) => node === (onlyNode ?? node),
   );
   const nodes = onlyNode === undefined ? [...spec.nodes.keys()] : [onlyNode];
-  const alarms = nodes.flatMap((node) =>
-    evaluateAlarms(built, record, node, findAlarmEvents(built, node), spec.durationUs),
+  const alarms = alarmViews(built).flatMap((view) =>
+    nodes.flatMap((node) => evaluateAlarms(view, record, node, findAlarmEvents(view, node), spec.durationUs)),
   );
   const missed = alarms.filter(({ heardUs }) => heardUs === Number.POSITIVE_INFINITY);
   // Late means delayed by more than one sample period. Messages come in bursts, so their period may be too short to be a deadline.

@@ -2,6 +2,7 @@
 export { explainAlarm } from "./alarm-explanation.ts";
 export {
   type Alarm,
+  alarmViews,
   createEstimateRecord,
   evaluateAlarms,
   findAlarmEvents,

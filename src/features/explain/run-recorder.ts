@@ -1,13 +1,14 @@
 /** Records the trace, estimates and send decisions needed to explain a run. */
 
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
-import { applySensorFaults } from "../../../sim/faults/sensor-faults.ts";
 import type { NodeState } from "../../../sim/host.ts";
+import { protocolSeries } from "../../../sim/node/joint-series.ts";
 import type { Comparing, Comparison } from "../../../sim/protocol/framework/change-comparison.ts";
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { TimedCallback } from "../../run/base/slices.ts";
 import { subscriberView } from "../../run/evaluation/event-matching.ts";
+import type { BuiltWorld } from "../../run/plan/built-world.ts";
 import type { EstimateRecord } from "../../run/recorders/estimate-record.ts";
 import type { BuiltScenario } from "../../run/setup/build.ts";
 import { createTimePhrases, findRunDates, type TimePhrases } from "../../run/text/run-dates.ts";
@@ -65,7 +66,7 @@ export class RunRecorder {
   readonly sinks: ReadonlySet<number>;
   readonly names: readonly string[];
   /** Measured values, which differ from ground truth under a sensor fault. */
-  readonly #measured: ReturnType<typeof applySensorFaults>;
+  readonly #measured: ReturnType<typeof protocolSeries>;
   /** The probed samples, by node and ordinal. */
   readonly #comparisons = new Map<string, Comparison | undefined>();
 
@@ -77,7 +78,7 @@ export class RunRecorder {
   ) {
     const { world } = built;
     this.built = built;
-    this.#measured = applySensorFaults(world, new Set());
+    this.#measured = protocolSeries(world, new Set());
     this.trace = trace;
     this.record = record;
     this.timePhrases = timePhrases;
@@ -113,10 +114,11 @@ export class RunRecorder {
     if (isSymbolic(sensor) || first >= sensor.count) return [];
     const values = new Float64Array(1);
     const labels = new Uint8Array(1);
-    return [this.#measured[node].sensor!, sensor].map((series) => {
+    const [measured, truth] = [this.#measured[node].sensor!, sensor].map((series) => {
       series.read(first, first + 1, values, labels);
       return values[0];
     });
+    return [this.built.world.joint?.readingOf(measured, 0) ?? measured, truth];
   }
 
   /** Says so if the trace was full before `untilUs`. */
@@ -127,8 +129,8 @@ export class RunRecorder {
   }
 
   /** The sink's estimates of a node so far. */
-  sinkEstimates(node: number, untilUs: number): UpdateSeries {
-    return subscriberView(this.record, buildEvaluationCase(this.built, untilUs), SINK_SLOT, node).estimates;
+  sinkEstimates(node: number, untilUs: number, view: BuiltWorld = this.built): UpdateSeries {
+    return subscriberView(this.record, buildEvaluationCase(view, untilUs), SINK_SLOT, node).estimates;
   }
 
   /** What is needed to explain the losses of a node's messages on their way to `receiver`, by default the sink. */

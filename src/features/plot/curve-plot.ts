@@ -146,8 +146,8 @@ export function curveCsv({ study, x, y, points }: CurvePlot): CsvTable {
   const rows = [...new Map(points.map((point) => [point.arm, point])).values()].map(({ arm, ...point }) => [
     arm.protocol,
     ...paths.map((path) => sweptCell(parametersOf(arm)[path])),
-    ...estimateCells(y.metric, point.y, method, study.sensorUnit),
-    ...[x.metric, point.x?.mean, point.x?.interval?.low, point.x?.interval?.high, unitCell(x.metric, study.sensorUnit)],
+    ...estimateCells(y.metric, point.y, method, study),
+    ...[x.metric, point.x?.mean, point.x?.interval?.low, point.x?.interval?.high, unitCell(x.metric, study)],
     ...numbers.cells(parametersOf(arm)),
   ]);
   const by = ["by", "byMean", "byLow", "byHigh", "byUnit"];

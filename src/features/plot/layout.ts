@@ -10,11 +10,13 @@ import {
   findMetric,
   isRecorded,
   metricParts,
+  readingUnitOf,
+  type SensorUnits,
   suggestMetric,
 } from "../../run/metrics/registry.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import type { MatchTarget } from "../../study/conclusion/index.ts";
-import type { Study, SweptAxis } from "../../study/study.ts";
+import type { SweptAxis } from "../../study/study.ts";
 
 /** A table or figure that cannot be made as requested. The message gives cause and remedy. */
 export class PlotError extends Error {
@@ -109,7 +111,7 @@ export function metricOnXAxis(axes: readonly SweptAxis[], by: string | undefined
  * @param site gives the unit that an error must have, once it is known
  * @throws {PlotError} if it has another form, or the metric is unknown
  */
-export function parseTarget(text: string, site?: Pick<Study, "sensorUnit">): MatchTarget {
+export function parseTarget(text: string, site?: SensorUnits): MatchTarget {
   const [name, amount, ...rest] = text.split("=").map((part) => part.trim());
   if (amount === undefined || name === "" || rest.length > 0)
     throw new PlotError(`--at ${text} is not a metric with one value: write it like --at rmse=0.5.`);
@@ -120,9 +122,10 @@ export function parseTarget(text: string, site?: Pick<Study, "sensorUnit">): Mat
     );
   const { metric, value, sensorUnit } = parsed;
   if (value < 0 && !isRecorded(metric)) throw new PlotError(`--at ${text}: no built-in metric is negative.`);
-  if (site && sensorUnit !== undefined && sensorUnit !== site.sensorUnit)
+  const unit = site && readingUnitOf(metric, site);
+  if (site && sensorUnit !== undefined && sensorUnit !== unit)
     throw new PlotError(
-      `--at ${text}: the readings ${site.sensorUnit ? `are in ${site.sensorUnit}` : "have no unit"}. Write --at ${metric}=NUMBER.`,
+      `--at ${text}: the readings ${unit ? `are in ${unit}` : "have no unit"}. Write --at ${metric}=NUMBER.`,
     );
   return { metric, value };
 }

@@ -1,7 +1,7 @@
 /** The estimates of a study as CSV. */
 import type { CsvCell, CsvTable } from "../../../reports/csv.ts";
 import { metricColumn } from "../../run/metrics/metric-columns.ts";
-import { ALARM_DELAY, isAbsoluteError, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { ALARM_DELAY, MISSED_ALARMS, readingUnitOf, type SensorUnits } from "../../run/metrics/registry.ts";
 import { type Estimate, type IntervalMethod, metricMethod, statisticOf } from "../../study/estimate.ts";
 import type { MatchedStudy } from "../../study/matched-comparison.ts";
 import { buildSeries } from "../../study/series.ts";
@@ -11,8 +11,8 @@ import { axisPaths } from "./plot.ts";
 
 export const ESTIMATE_COLUMNS = ["metric", "mean", "low", "high", "n", "method", "statistic", "unit"];
 
-export function unitCell(metric: string, sensorUnit: string | null): string {
-  return (isAbsoluteError(metric) ? sensorUnit : metricColumn(metric)?.unit) ?? "";
+export function unitCell(metric: string, units: SensorUnits): string {
+  return readingUnitOf(metric, units) ?? metricColumn(metric)?.unit ?? "";
 }
 
 /** The cells of {@link ESTIMATE_COLUMNS}. */
@@ -20,7 +20,7 @@ export function estimateCells(
   metric: string,
   estimate: Estimate | undefined,
   method: IntervalMethod,
-  sensorUnit: string | null = null,
+  units: SensorUnits = {},
 ): readonly CsvCell[] {
   return [
     metric,
@@ -30,7 +30,7 @@ export function estimateCells(
     estimate?.n ?? 0,
     estimate?.interval === undefined ? "none" : metricMethod(metric, method),
     metric === MISSED_ALARMS ? "pooled" : metric === ALARM_DELAY ? "max" : statisticOf(method),
-    unitCell(metric, sensorUnit),
+    unitCell(metric, units),
   ];
 }
 
@@ -43,7 +43,7 @@ export function metricsCsv(study: Study, metrics: readonly string[]): CsvTable {
     return points.map(({ protocol, parameters, estimate }) => [
       protocol,
       ...paths.map((path) => sweptCell(parameters[path])),
-      ...estimateCells(metric, estimate, method, study.sensorUnit),
+      ...estimateCells(metric, estimate, method, study),
       ...numbers.cells(parameters),
     ]);
   });
@@ -70,7 +70,7 @@ export function matchedCsv(
     return entries.flatMap(({ arm, estimates, baseline }) => {
       const parameters = { ...factors, ...arm.settings };
       const setting = baseline === undefined ? settings[arm.arm] : undefined;
-      const cellsOf = (metric: string) => estimateCells(metric, estimates[metric], comparison.method, study.sensorUnit);
+      const cellsOf = (metric: string) => estimateCells(metric, estimates[metric], comparison.method, study);
       return metrics.map((metric) => [
         arm.protocol,
         ...paths.map((path) => sweptCell(parameters[path])),

@@ -6,25 +6,18 @@
 import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
 import type { ReadingSummary } from "../../../models/sensor/reading-summary.ts";
 import { concernsAlarms } from "../../run/metrics/registry.ts";
-import { levelLimitsOf } from "../../scenario/alarms.ts";
 import { setsFilter } from "../../scenario/protocol-profile.ts";
 import type { Row } from "../row.ts";
 import { answer, type Site } from "../site.ts";
+import { levelAlarms } from "./level-alarms.ts";
 
 const PATH = ["reporting", "crossings"];
 
 export function askCrossings(site: Site): void {
   if (!site.isOpen(PATH) || !site.rows.some((row) => hasOpenFilter(site, row))) return;
-  const { alarm, perNode = [] } = site.settings.audience;
-  const isAtStake = [{ node: undefined, alarm }, ...perNode].some((own) => {
-    const limits = levelLimitsOf(own.alarm);
-    return (
-      limits &&
-      site.facts
-        .flatMap(({ summarise }) => summarise?.(own.node) ?? [])
-        .some((summary) => creepsAcross(summary, limits))
-    );
-  });
+  const isAtStake = levelAlarms(site).some(({ limits, summaries }) =>
+    summaries.some((summary) => creepsAcross(summary, limits)),
+  );
   if (!isAtStake) return;
   site.ask({
     path: PATH,

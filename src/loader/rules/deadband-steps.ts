@@ -2,6 +2,7 @@
 
 import type { ReadingSummary } from "../../../models/sensor/reading-summary.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
+import type { AudienceSettings } from "../../scenario/resolved.ts";
 import type { Anchor } from "../deadband-threshold.ts";
 import type { Site } from "../site.ts";
 
@@ -47,13 +48,18 @@ export function anchorLevels(site: Site): void {
   const { deadbands } = site.draft;
   const summary = soleSummary(site);
   if (summary?.includes === undefined || !site.isDerived(["encoder", "range"])) return;
-  const { outside, below = outside?.[0], above = outside?.[1] } = site.settings.audience.alarm ?? {};
+  for (const [name, written] of deadbands) {
+    const anchors = findAnchors(summary, site.settings.audience.alarm, written.movedFrom !== undefined);
+    deadbands.set(name, { ...written, anchors });
+  }
+}
+
+/** @param isMoved whether the deadband was moved between the log's steps */
+export function findAnchors(summary: ReadingSummary, alarm: AudienceSettings["alarm"], isMoved: boolean): Anchor[] {
+  const { outside, below = outside?.[0], above = outside?.[1] } = alarm ?? {};
   const limits = [
     { value: above, outwards: 1 },
     { value: below, outwards: -1 },
-  ].filter((limit): limit is Anchor => limit.value !== undefined && summary.includes!(limit.value));
-  for (const [name, written] of deadbands) {
-    const step: Anchor[] = written.movedFrom === undefined ? [] : [{ value: summary.low, outwards: 1 }];
-    deadbands.set(name, { ...written, anchors: limits.length > 0 ? limits : step });
-  }
+  ].filter((limit): limit is Anchor => limit.value !== undefined && summary.includes?.(limit.value) === true);
+  return limits.length > 0 || !isMoved ? limits : [{ value: summary.low, outwards: 1 }];
 }

@@ -3,11 +3,12 @@
 import { coveringRange, type ReadingSummary } from "../../../models/sensor/reading-summary.ts";
 import { testAlarmsOf } from "../../scenario/alarms.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
+import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { isSettings, sectionOf } from "../../scenario/shape.ts";
 import { answer, type Site } from "../site.ts";
 
 /** A derived range spans at least this many deadbands, so that one beyond all changes is valid, and sends none. */
-const DEADBANDS_MIN = 2;
+export const DEADBANDS_MIN = 2;
 
 export function settleEncoder(site: Site): void {
   const lacking = site.rows.filter((row) => row.comparesVectors && row.encoder?.kind === undefined);
@@ -38,7 +39,9 @@ export function deriveEncoderRanges(site: Site): void {
   if (summaries.length === 0) return;
   const values = Array.from(site.draft.deadbands.values(), ({ value }) => parseQuantity("sensor", value));
   const widest = Math.max(0, ...values.map((parsed) => (parsed.ok ? parsed.value : 0)));
-  const ends = coveringRange([...summaries, ...testedLimits(site, widest)], DEADBANDS_MIN * widest);
+  const { audience } = site.settings;
+  const alarms = [audience, ...(audience.perNode ?? [])].map(({ alarm }) => alarm);
+  const ends = coveringRange([...summaries, ...testedLimits(site, alarms, widest)], DEADBANDS_MIN * widest);
   for (const { path } of open) {
     const at = [...path, "encoder", "range"];
     site.set(at, undefined);
@@ -54,10 +57,12 @@ const summariesOf = ({ facts }: Site): readonly ReadingSummary[] =>
   facts.flatMap((sensor) => sensor.summarise?.() ?? []);
 
 /** Test alarms must be able to cross their limits, even if no reading does. */
-function testedLimits(site: Site, margin: number): readonly Pick<ReadingSummary, "low" | "high" | "noiseBand">[] {
-  const { audience } = site.settings;
-  if (testAlarmsOf(audience) === undefined) return [];
-  const alarms = [audience, ...(audience.perNode ?? [])].flatMap(({ alarm }) => alarm ?? []);
-  const limits = alarms.flatMap(({ outside, above, below }) => outside ?? above ?? below ?? []);
+export function testedLimits(
+  site: Site,
+  alarms: readonly AudienceSettings["alarm"][],
+  margin: number,
+): readonly Pick<ReadingSummary, "low" | "high" | "noiseBand">[] {
+  if (testAlarmsOf(site.settings.audience) === undefined) return [];
+  const limits = alarms.flatMap((alarm) => alarm?.outside ?? alarm?.above ?? alarm?.below ?? []);
   return limits.map((limit) => ({ low: limit, high: limit, noiseBand: margin || Math.abs(limit) / 10 }));
 }

@@ -4,7 +4,7 @@ import { FAR_READING_ANSWERS } from "../../../models/sensor/far-readings.ts";
 import { answer, type Site } from "../site.ts";
 
 export function askFarReadings(site: Site): void {
-  for (const sensor of site.sensors) {
+  for (const sensor of [...site.sensors, ...site.otherSensors]) {
     const text = sensor.facts?.farReadingsQuestion;
     const path = [...sensor.path, "farReadings"];
     if (text === undefined || !site.isOpen(path)) continue;

@@ -1,19 +1,26 @@
 /** Asks for the noise and the jumps of a generated signal. Their constants are those of a vibration at the constant baseline. */
 
 import { vibrationParameters } from "../../../models/sensor/vibration.ts";
+import { printQuantity } from "../../scenario/quantity.ts";
 import type { Site } from "../site.ts";
 
 const EXAMPLE_NOISE = 0.1;
 const EXAMPLE_JUMPS = [2, 5];
 
 export function askSignals(site: Site): void {
-  for (const { path, settings } of site.sensors) {
+  const sensors = [
+    ...site.sensors.map((sensor) => ({ ...sensor, unit: site.unit })),
+    ...site.otherSensors.map((other) => ({ ...other, unit: other.settings.unit })),
+  ];
+  for (const { path, settings, unit } of sensors) {
     const { kind, baseline } = settings;
+    const reading = (value: number) => printQuantity("sensor", value, unit);
     const jump = kind === "episodes" ? ["episode", "magnitude"] : kind === "vibration" ? ["spike"] : undefined;
-    if (jump === undefined || baseline === Number(vibrationParameters.baseline.default)) continue;
+    if (jump === undefined || (path[0] !== "otherSensors" && baseline === Number(vibrationParameters.baseline.default)))
+      continue;
     const examples = [
-      [[...path, "noise"], site.reading(EXAMPLE_NOISE)],
-      [[...path, ...jump], EXAMPLE_JUMPS.map((size) => site.reading(size))],
+      [[...path, "noise"], reading(EXAMPLE_NOISE)],
+      [[...path, ...jump], EXAMPLE_JUMPS.map(reading)],
     ] as const;
     const values = examples.filter(([at]) => site.isOpen(at));
     if (values.length === 0) continue;

@@ -35,12 +35,14 @@ function hasTestedFault({ settings: { faults = [], verdict } }: Site): boolean {
 
 export function deriveTestAlarms(site: Site): void {
   const { audience } = site.settings;
-  const isWanted = limitsAlarmDelay(site.goals) || (namesAlarm(audience) && hasTestedFault(site));
+  const isWanted = limitsAlarmDelay(site.goals) || (namesAlarm(site.settings) && hasTestedFault(site));
   if (audience.testAlarms === "off" || (!isWanted && audience.testAlarms === undefined)) return;
   site.derive([...PATH, "run"], "separate", "test alarms are no part of the site's traffic");
   if (!isWanted) return;
   site.derive([...PATH, "who"], "all", "a rare alarm would meet no fault by itself");
-  const meansUs = site.sensors.map(({ settings }) => valueAt(settings, ["episode", "lasts"])).filter(Number.isFinite);
+  const others = site.otherSensors.filter(({ settings }) => settings.alarm !== undefined);
+  const alarmed = [...(others.length === 0 || namesAlarm({ audience }) ? site.sensors : []), ...others];
+  const meansUs = alarmed.map(({ settings }) => valueAt(settings, ["episode", "lasts"])).filter(Number.isFinite);
   if (meansUs.length === 0) return;
   const lasts = printQuantity("time", Math.ceil(SHORT_SHARE * Math.min(...(meansUs as number[]))));
   site.derive([...PATH, "lasts"], lasts, "one of the shortest tenth of the episodes");

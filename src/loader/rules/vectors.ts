@@ -23,6 +23,7 @@ import {
 import type { Row } from "../row.ts";
 import type { Site } from "../site.ts";
 import { betweenSteps, soleSummary } from "./deadband-steps.ts";
+import { coarserSteps, deriveSegments, type SegmentScale, segmentScales, totalDimensions } from "./segments.ts";
 import { largestWithinFrames } from "./vector-frames.ts";
 
 /** The encoder's steps in a deadband, of which the first that fits is taken. Our choice: finer steps only lengthen the vector. */
@@ -39,6 +40,7 @@ export function deriveVectors(site: Site): void {
   const coarser: FittedVectors["coarser"][number][] = [];
   // The range that far events need is no fault of the deadband, which the other rows keep.
   const hasFarEvents = site.facts.some(({ farReadingsQuestion }) => farReadingsQuestion !== undefined);
+  const others = segmentScales(site);
   for (const row of site.rows.filter(({ comparesVectors }) => comparesVectors)) {
     const encoder = row.encoder ?? {};
     const aligns = row.has("alignment");
@@ -59,16 +61,25 @@ export function deriveVectors(site: Site): void {
       site.refuse(tooFine(deadband!, scale!, soleSummary(site)));
       return;
     }
+    const unresolved = others.find(
+      (other) => !other.hasFarEvents && dimensionsFor(other, STEPS_FOR_EQUAL) > DIMENSIONS_MAX,
+    );
+    if (unresolved !== undefined) {
+      site.refuse({ ...tooFine(unresolved.written, unresolved, unresolved.summary), hint: "raise it" });
+      return;
+    }
     const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX;
-    const fitted = isSized ? undefined : sizeVector(site, row, scale, limit);
+    const share = others.length === 0 ? limit : shareDimensions(site, row, isSized ? undefined : scale, others, limit);
+    const fitted = isSized ? undefined : sizeVector(site, row, scale, limit, share);
     if (scale === undefined) continue;
     const dimensions = fitted ?? Number(encoder.dimensions ?? USUAL_DIMENSIONS_MAX);
     sizes[row.name] = equalSizes(scale, dimensions);
     if (isSized || dimensions >= neededDimensions) continue;
     coarser.push({
       protocol: row.name,
-      dimensions,
-      neededDimensions,
+      // All quantities have become coarser alike.
+      dimensions: others.length === 0 ? dimensions : limit,
+      neededDimensions: neededDimensions + totalDimensions(others, STEPS_FOR_EQUAL),
       isLimitedByRam: limit < DIMENSIONS_MAX,
       deadband: deadband!.movedFrom ?? deadband!.value,
     });
@@ -96,12 +107,13 @@ export function canEqual(encoder: FreeSettings, value: WrittenDeadband["value"])
 /**
  * Fills in a row's size, and returns it.
  * @param limit the most dimensions that its boards can handle
+ * @param share those of them that other sensors leave
  */
-function sizeVector(site: Site, row: Row, scale: Scale | undefined, limit: number): number {
+function sizeVector(site: Site, row: Row, scale: Scale | undefined, limit: number, share: number): number {
   const path = row.path("encoder", "dimensions");
-  const usual = Math.min(USUAL_DIMENSIONS_MAX, limit);
+  const usual = Math.min(USUAL_DIMENSIONS_MAX, share);
   const sizes = scale ? STEPS.map((steps) => dimensionsFor(scale, steps)) : [USUAL_DIMENSIONS_MAX];
-  const dimensions = sizes.find((size) => size <= usual) ?? Math.min(limit, sizes.at(-1)!);
+  const dimensions = sizes.find((size) => size <= usual) ?? Math.min(share, sizes.at(-1)!);
   const withinFrames = scale ? largestWithinFrames(site, row, equalSizes(scale, dimensions)) : dimensions;
   if (withinFrames < dimensions) {
     site.derive(path, withinFrames, "finer steps could take a further frame");
@@ -115,6 +127,32 @@ function sizeVector(site: Site, row: Row, scale: Scale | undefined, limit: numbe
         : "enough steps for the threshold";
   if (scale !== undefined || dimensions < USUAL_DIMENSIONS_MAX) site.derive(path, dimensions, reason);
   return dimensions;
+}
+
+/**
+ * Fills in the segments of the other sensors, and returns the first one's dimensions. All get the same steps in their deadbands, and what is
+ * then left refines the others.
+ * @param first `undefined` if its size does not follow from a deadband
+ */
+function shareDimensions(
+  site: Site,
+  row: Row,
+  first: Scale | undefined,
+  others: readonly SegmentScale[],
+  limit: number,
+): number {
+  const all = first === undefined ? others : [first, ...others];
+  const finest = (sizeWith: (steps: number) => number): number | undefined => {
+    const usual = STEPS.filter((steps) => sizeWith(steps) <= Math.min(USUAL_DIMENSIONS_MAX, limit)).toReversed();
+    const sizes = usual.map(sizeWith);
+    return usual[sizes.indexOf(largestWithinFrames(site, row, sizes))];
+  };
+  const fits = first === undefined || totalDimensions(all, STEPS_FOR_EQUAL) <= limit;
+  const common = finest((steps) => totalDimensions(all, steps)) ?? (fits ? STEPS_FOR_EQUAL : coarserSteps(all, limit));
+  const own = first ? dimensionsFor(first, common) : 0;
+  const ofOthers = (fits && finest((steps) => own + totalDimensions(others, steps))) || common;
+  deriveSegments(site, row, others, ofOthers);
+  return own || Math.max(2, limit - totalDimensions(others, ofOthers));
 }
 
 /** The smaller sizes that give an equal filter, in ascending order, and then the given one. */
@@ -146,7 +184,7 @@ export function leastEqualDeadband(
 
 function tooFine(
   { path }: WrittenDeadband,
-  { low, high, unit }: Scale,
+  { low, high, unit }: Omit<Scale, "steps">,
   summary: ReadingSummary | undefined,
 ): InvalidSetting {
   const least = printQuantity("sensor", leastEqualDeadband(0, [low, high], summary), unit);

@@ -12,6 +12,7 @@ import { hasExampleAlarms } from "../../scenario/example-alarms.ts";
 import { profileOf } from "../../scenario/protocol-profile.ts";
 import { titlesField } from "../../scenario/protocol-titles.ts";
 import type { DerivedSetting } from "../../scenario/resolved.ts";
+import { unitsOf } from "../../scenario/sensor-units.ts";
 import { derivedOverrides } from "../../scenario/sweep/format-value.ts";
 import { unequalSettingsField } from "../../scenario/unequal-settings.ts";
 import { findUnspecifiedInputs } from "../../scenario/unspecified.ts";
@@ -46,7 +47,7 @@ export function buildStudyHeader(
   code: string,
   metadata: RunMetadata | undefined,
 ): StudyHeader {
-  const { settings, sensorUnit } = opened.scenario;
+  const { settings } = opened.scenario;
   const inputs = opened.files.map(({ absolute }) => absolute);
   const display = (override: string) => withDisplayPaths(override, inputs);
   // The page and `run FOLDER --cell` apply these to the whole scenario.
@@ -58,7 +59,7 @@ export function buildStudyHeader(
     description: settings.description,
     version: VERSION,
     code,
-    sensorUnit: sensorUnit ?? null,
+    ...unitsOf(opened.scenario),
     ...pickRunMetadata(metadata),
     radio: settings.radio.kind,
     ...findSharedSettings(settings),

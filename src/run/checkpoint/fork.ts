@@ -4,6 +4,7 @@
  * fork by construction.
  */
 
+import { jointOf } from "../../../models/base/joint-samples.ts";
 import type { SampleSymbols } from "../../../models/base/symbolic-samples.ts";
 import type { SensorSeries, SharedEpisode, Subjects } from "../../../models/sensor/sensor.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
@@ -325,9 +326,9 @@ function buildForkedSensors(
 
 /** Gives nodes the sensor data of their namesakes from a time on. */
 function spliceSensors(nodes: readonly NodeSpec[], atUs: number, later: readonly NodeSpec[]): NodeSpec[] {
-  const series = new Map(later.map((node) => [node.name, node.sensor]));
+  const series = new Map(later.map((node) => [node.name, node]));
   return nodes.map((node) => {
-    const after = series.get(node.name);
+    const { sensor: after, otherSensors: othersAfter } = series.get(node.name) ?? {};
     if (node.sensor === undefined) return node;
     if (after === undefined) throw new SetupError(["sensor"], `no data of ${node.name}`, "data of every node");
     if ((node.sensor.sharedEpisodes === undefined) !== (after.sharedEpisodes === undefined))
@@ -338,7 +339,8 @@ function spliceSensors(nodes: readonly NodeSpec[], atUs: number, later: readonly
       );
     if (node.sensor.subjects?.sharedWithinUs !== after.subjects?.sharedWithinUs)
       throw new SetupError(["sensor", "sharedWithin"], "a change during the run", "one value throughout, or none");
-    return { ...node, sensor: splicedSeries(node.sensor, atUs, after) };
+    const otherSensors = node.otherSensors?.map((other, i) => splicedSeries(other, atUs, othersAfter![i]));
+    return { ...node, sensor: splicedSeries(node.sensor, atUs, after), ...(otherSensors && { otherSensors }) };
   });
 }
 
@@ -348,7 +350,7 @@ function spliceSensors(nodes: readonly NodeSpec[], atUs: number, later: readonly
  */
 function requireSameSymbols(before: SampleSymbols, after: SampleSymbols): void {
   const symbolKey = ({ texts, quantities, signal }: SampleSymbols) =>
-    JSON.stringify([texts?.texts, quantities?.all, signal?.states]);
+    JSON.stringify([texts?.texts, jointOf({ quantities }) ? undefined : quantities?.all, signal?.states]);
   if (symbolKey(before) === symbolKey(after)) return;
   const kindOf = ({ texts, quantities, signal }: SampleSymbols) =>
     texts ? "texts" : quantities ? "several quantities" : signal ? "windows" : "single readings";

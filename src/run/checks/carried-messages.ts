@@ -24,7 +24,7 @@ function checkCarriesSamples(name: string, kind: string, symbols: SampleSymbols)
   throw new SetupError(
     ["protocols", name],
     symbols.signal === undefined
-      ? `${kind}, whose messages carry single readings, with a sensor that produces texts or several quantities`
+      ? `${kind}, whose messages carry single readings, with texts or several quantities`
       : `${kind}, whose messages cannot describe the windows of a signal that the sensor produces`,
     `a protocol that carries these: ${capable.join(", ")}, or one of your own`,
   );

@@ -82,7 +82,11 @@ export function checkMovedThreshold({
 }: ProtocolSetup): ReturnType<typeof compareOnLog> {
   const deadband = encoderSettings?.kind === "level-hdc" ? encoderSettings.deadband : undefined;
   if (deadband === undefined || !("threshold" in entry)) return { diagnostics: [] };
-  return compareOnLog(built.sampled().values, { encoder: encoder!, threshold: entry.threshold }, deadband);
+  return compareOnLog(
+    built.sampled().values,
+    { encoder: encoder!.segments?.[0] ?? encoder!, threshold: entry.threshold },
+    deadband,
+  );
 }
 
 export function checkNewTexts(

@@ -9,7 +9,7 @@ import type {
 } from "../../../sim/protocol/framework/protocol-profile.ts";
 import { inactivePhaseSettings } from "../../../sim/protocol/resonance/phase-locking/settings.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
-import { namesAlarm } from "../../scenario/alarms.ts";
+import { hasLevelAlarm, namesAlarm } from "../../scenario/alarms.ts";
 import { surveySources } from "../../scenario/describe-traffic.ts";
 import { sharesEncoder } from "../../scenario/own-dimensions.ts";
 import { describeRouteSite, findProtocol, profileOf, setsFilter } from "../../scenario/protocol-profile.ts";
@@ -17,7 +17,6 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { hasReceivers } from "../../scenario/trained-encoders.ts";
 import { clockRules } from "../site/accelerator-choices.ts";
 import { findMobility } from "../site/movement.ts";
-import { hasLevelAlarm } from "../truth/evaluation-rules.ts";
 
 /** A setting that cannot affect the run. */
 export interface InactiveSetting {
@@ -79,7 +78,7 @@ function describeSite(entry: ProtocolEntry, settings: Settings): ProtocolSite {
     hasOnlyTraffic,
     hasOnlyDestinations,
     hasDownlinks,
-    hasAlarms: namesAlarm(settings.audience),
+    hasAlarms: namesAlarm(settings),
     hasQuantities: String(sensor.kind) === "quantities",
     hasWindows: hasReceivers(encoder),
     hasEncoderList: encoder?.kind === "list",
@@ -142,7 +141,7 @@ function sharedRules(settings: Settings, rows: readonly Row[]): InactiveRule[] {
       ["reporting.silence"],
       "messages with destinations (traffic.to) are never repeated",
     ],
-    [!hasLevelAlarm(settings.audience), ["reporting.crossings"], "no alarm has a limit on a level (audience.alarm)"],
+    [!hasLevelAlarm(settings), ["reporting.crossings"], "no alarm has a limit on a level (audience.alarm)"],
     [
       rows.every((row) => row.hasOwnHeartbeat),
       ["reporting.silence"],

@@ -60,4 +60,6 @@ export interface Evaluation {
    * @param maximumEvents per node; more are thinned evenly, alike for every protocol
    */
   trace(nodes: readonly number[], maximumEvents: number): EstimateTrace;
+  /** The same for each of `otherSensors`. */
+  readonly otherTraces?: readonly { readonly quantity: string; readonly trace: Evaluation["trace"] }[];
 }

@@ -26,12 +26,13 @@ export type DetectionCallback = (event: number, delayUs: number, staleUs: number
 /** The view that the subscriber in a slot has of a node. */
 export function subscriberView(record: EstimateRecord, input: TruthInput, slot: number, node: number): SubscriberView {
   const { sensor } = input.nodes[node];
-  const updates = record.updates(slot, node);
+  const quantity = input.rules.quantity?.index;
+  const updates = record.updates(slot, node, quantity);
   if (sensor?.signal !== undefined) return { updates, estimates: stateEstimates(updates) };
   const isOfSubjects = sensor !== undefined && isSymbolic(sensor);
   return {
     updates,
-    estimates: isOfSubjects ? subjectEstimates(updates, sensor) : record.estimates(slot, node, input),
+    estimates: isOfSubjects ? subjectEstimates(updates, sensor) : record.estimates(slot, node, input, quantity),
   };
 }
 

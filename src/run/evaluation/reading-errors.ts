@@ -1,5 +1,5 @@
 /** The normalised error of the subscribers' estimates, for sensors with one quantity or several. */
-import type { PackedQuantities } from "../../../models/base/packed-quantities.ts";
+import type { Quantities } from "../../../models/base/quantities.ts";
 import { sumBy } from "../../../models/base/sums.ts";
 import { type FarLimits, isFar } from "../../../models/sensor/far-readings.ts";
 import type { LogMapping } from "../../../models/sensor/sensor.ts";
@@ -52,13 +52,13 @@ class QuantityTotals {
 
 /** Totals over all pairs of a run. Values are samples: readings, or several packed into one number. */
 export class ReadingErrors {
-  readonly #packing: PackedQuantities | undefined;
+  readonly #packing: Quantities | undefined;
   readonly #quantities: readonly QuantityTotals[];
   /** Reused for unpacking. */
   readonly #truth: Float64Array;
   readonly #estimate: Float64Array;
 
-  constructor(packing?: PackedQuantities) {
+  constructor(packing?: Quantities) {
     this.#packing = packing;
     this.#quantities = Array.from({ length: packing?.all.length ?? 1 }, () => new QuantityTotals());
     this.#truth = new Float64Array(this.#quantities.length);

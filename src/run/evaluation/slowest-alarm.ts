@@ -1,6 +1,7 @@
 /** Finds a run's slowest alarm. Unlike the detection delay, its delay has the wait for a sample, and leaves out no lost alarm. */
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
+import { levelWidthOf } from "../../../models/base/encoder.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -13,6 +14,8 @@ import { matchEvents, type SubscriberView } from "./event-matching.ts";
 
 export type SlowestAlarm = {
   readonly node: string;
+  /** Present if it is the alarm of one of `otherSensors`. */
+  readonly quantity?: string;
   /** When its first reading was taken. */
   readonly atS: number;
   /** Absent if it never arrived. */
@@ -88,7 +91,10 @@ export function findSlowerAlarm(
   // A value further away was misread, as between encoders that are not aligned.
   const isNearLimit = (value: number): boolean => {
     const { low, high } = alarmBounds(rules.alarm);
-    return Math.min(Math.abs(value - low), Math.abs(value - high)) <= (input.levelWidth ?? 0);
+    return (
+      Math.min(Math.abs(value - low), Math.abs(value - high)) <=
+      (levelWidthOf(input.encoder, input.rules.quantity?.index ?? 0) ?? 0)
+    );
   };
   let found = slowest;
   for (const [alarm, startUs] of alarms.startUs.entries()) {
@@ -108,6 +114,7 @@ export function findSlowerAlarm(
     const test = sensor!.tests?.find(({ fromUs, untilUs }) => isDuring(startUs, fromUs, untilUs));
     found = slowerAlarm(found, {
       node: name,
+      ...(input.rules.quantity && { quantity: input.rules.quantity.name }),
       atS: startUs / US_PER_S,
       ...(!isLost && { delayS }),
       lastsS: (alarms.endUs[alarm] - startUs) / US_PER_S,
@@ -143,5 +150,11 @@ const isDuring = (atUs: number, fromUs: number, untilUs: number): boolean => fro
 export function slowestAlarmNotes(slowest: SlowestAlarm | undefined): Diagnostic[] {
   if (slowest === undefined) return [];
   const path = slowest.isWithheld && { path: "reporting.crossings" };
-  return [diagnose("slowest-alarm", `${slowest.node} has the slowest alarm.`, { ...path, values: slowest })];
+  return [
+    diagnose(
+      "slowest-alarm",
+      `${slowest.node} has the slowest alarm${slowest.quantity ? `, of ${slowest.quantity}` : ""}.`,
+      { ...path, values: slowest },
+    ),
+  ];
 }

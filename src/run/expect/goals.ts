@@ -1,6 +1,7 @@
 /** What a scenario asks of its results, parsed. Rules and searches read this, and never the texts. */
 
 import type { Scenario } from "../../scenario/resolved.ts";
+import { unitsOf } from "../../scenario/sensor-units.ts";
 import type { SettingPath } from "../../scenario/value-error.ts";
 import { worstPathOf } from "../metrics/metric-value.ts";
 import { ALARM_DELAY } from "../metrics/registry.ts";
@@ -31,11 +32,12 @@ export function readGoals({ verdict, expect }: WrittenGoals): Goals {
 
 /** The errors of a scenario's expectations, limits and objective. */
 export function findGoalErrors(scenario: Scenario): readonly (ExpectationError & { readonly path: SettingPath })[] {
-  const { settings, sensorUnit } = scenario;
+  const { settings } = scenario;
+  const units = unitsOf(scenario);
   const { expect, verdict, protocols, nodes } = settings;
   const groups = (nodes.groups ?? []).flatMap(({ name }) => name ?? []);
-  const ofExpect = expectationErrors(expect, Object.keys(protocols), groups, sensorUnit);
-  const ofVerdict = verdict ? verdictErrors(verdict, groups, sensorUnit, rivalsOf(scenario)) : [];
+  const ofExpect = expectationErrors(expect, Object.keys(protocols), groups, units);
+  const ofVerdict = verdict ? verdictErrors(verdict, groups, units, rivalsOf(scenario)) : [];
   return [
     ...ofExpect.map(({ index, ...error }) => ({ ...error, path: ["expect", index] })),
     ...ofVerdict.map((error) => ({ ...error, path: ["verdict", ...error.path] })),

@@ -6,7 +6,7 @@ import { didYouMean, type InvalidValue } from "../../scenario/value-error.ts";
 import type { MetricUnit, SimpleUnit } from "../base/metric-types.ts";
 import { splitQuotient } from "../metrics/metric-columns.ts";
 import { splitPerUnit } from "../metrics/quotient-unit.ts";
-import { ABSOLUTE_ERRORS, isAbsoluteError, type MetricEntry } from "../metrics/registry.ts";
+import { ABSOLUTE_ERRORS, type MetricEntry, readingUnitOf } from "../metrics/registry.ts";
 
 /** A unit converts as `amount × times / per`; two integers make 1 % exactly 0.01. */
 export interface UnitWord {
@@ -131,7 +131,9 @@ export function readAbsoluteError(
   const [, digits, word = ""] = NUMBER_AND_UNIT.exec(text) ?? [];
   const absolute = ABSOLUTE_ERRORS.get(path) ?? path;
   const hasUnit = /^[^\d.,]/u.test(word) && (absolute === path || !Object.hasOwn(PERCENT, word));
-  return isAbsoluteError(absolute) && hasUnit ? { path: absolute, amount: Number(digits), word } : undefined;
+  return readingUnitOf(absolute, {}) !== undefined && hasUnit
+    ? { path: absolute, amount: Number(digits), word }
+    : undefined;
 }
 
 /** Parses a value of a metric, such as "95 %" or "2 years", into the metric's own unit. */

@@ -18,6 +18,9 @@ import {
   isAbsoluteError,
   isNamedCounter,
   metricParts,
+  otherSensorOf,
+  readingUnitOf,
+  type SensorUnits,
   suggestMetric,
 } from "../metrics/registry.ts";
 import { expectedMetric, type NamedMetric, RECOVERY } from "./expected-metric.ts";
@@ -256,11 +259,11 @@ export function expectationErrors(
   texts: readonly string[] = [],
   protocols: readonly string[],
   groups: readonly string[] = [],
-  sensorUnit?: string,
+  units: SensorUnits = {},
 ): readonly (ExpectationError & { readonly index: number })[] {
   return texts.flatMap((text, index) => {
     const parsed = readExpectation(text, protocols);
-    const error = "expected" in parsed ? parsed : contextError(parsed, groups, sensorUnit);
+    const error = "expected" in parsed ? parsed : contextError(parsed, groups, units);
     return error === undefined ? [] : [{ ...error, index }];
   });
 }
@@ -276,20 +279,40 @@ export function contextError(
     ambiguity,
   }: Expectation,
   groups: readonly string[],
-  sensorUnit: string | undefined,
+  units: SensorUnits,
 ): ExpectationError | undefined {
   if (ambiguity !== undefined) return { ...ambiguity, isValidIfStored: true };
-  if (!isAbsoluteError(path) || word === "" || word === sensorUnit) return groupError(path, groups);
+  const unknown = otherSensorError(path, units);
+  const sensorUnit = readingUnitOf(path, units);
+  if (unknown || sensorUnit === undefined || word === "" || word === sensorUnit)
+    return unknown ?? groupError(path, groups);
   const expected = sensorUnit
-    ? `an error in the sensor's unit, ${sensorUnit}, or error <= 3 %`
+    ? `an error in the sensor's unit, ${sensorUnit}${isAbsoluteError(path) ? ", or error <= 3 %" : ""}`
     : `a plain number, as in ${path} <= ${limit}, since no setting gives the sensor a unit`;
   return { found: describeValue(`${limit} ${word}`), expected };
 }
 
+/** The error for the metric of a sensor that the scenario does not name. */
+export function otherSensorError(path: string, { otherUnits = {} }: SensorUnits): ExpectationError | undefined {
+  const name = operandsOf(path)
+    .flatMap((side) => otherSensorOf(side) ?? [])
+    .find((own) => !Object.hasOwn(otherUnits, own));
+  if (name === undefined) return undefined;
+  const names = Object.keys(otherUnits);
+  const expected = ["error, which is that of sensor", ...names.map((own) => `${own} error`)].join(", or ");
+  return { found: `the error of ${describeValue(name)}, which is not under otherSensors`, expected };
+}
+
 /** Validates an entry of `show`. */
-export function metricNameError(name: string, groups: readonly string[]): ExpectationError | undefined {
+export function metricNameError(
+  name: string,
+  groups: readonly string[],
+  units: SensorUnits = {},
+): ExpectationError | undefined {
   const metric = resolveMetric(name, "such as p99 latency");
-  return "expected" in metric ? metric : groupError(metric.paths[0], groups);
+  return "expected" in metric
+    ? metric
+    : (otherSensorError(metric.paths[0], units) ?? groupError(metric.paths[0], groups));
 }
 
 /** The `show` field of a result or study, from names that were validated earlier. */

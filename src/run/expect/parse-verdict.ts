@@ -4,12 +4,14 @@ import { joinList } from "../../../models/base/text-format.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { describeValue } from "../../scenario/value-error.ts";
 import { isWritten } from "../../scenario/written-settings.ts";
+import type { SensorUnits } from "../metrics/registry.ts";
 import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
 import type { VerdictSettings } from "../result/result.ts";
 import {
   contextError,
   type ExpectationError,
   groupError,
+  otherSensorError,
   readExpectation,
   SEED_SHARE_SUFFIX,
 } from "./parse-expectation.ts";
@@ -88,13 +90,17 @@ export function rivalsOf({ settings, written, replacesProtocols }: Scenario): Ri
 export function verdictErrors(
   { by, require = [] }: NonNullable<Settings["verdict"]>,
   groups: readonly string[],
-  sensorUnit?: string,
+  units: SensorUnits = {},
   rivals: Rivals = {},
 ): readonly (ExpectationError & { readonly path: readonly (string | number)[] })[] {
   const objective = by === undefined ? undefined : readObjective(by);
-  const objectiveError = objective && ("expected" in objective ? objective : groupError(objective.metric, groups));
+  const objectiveError =
+    objective &&
+    ("expected" in objective
+      ? objective
+      : (otherSensorError(objective.metric, units) ?? groupError(objective.metric, groups)));
   const limitErrors = require.flatMap((text, index) => {
-    const error = limitError(text, groups, sensorUnit, rivals);
+    const error = limitError(text, groups, units, rivals);
     return error === undefined ? [] : { ...error, path: ["require", index] };
   });
   return [...(objectiveError ? [{ ...objectiveError, path: ["by"] }] : []), ...limitErrors];
@@ -103,7 +109,7 @@ export function verdictErrors(
 function limitError(
   text: string,
   groups: readonly string[],
-  sensorUnit: string | undefined,
+  units: SensorUnits,
   { protocols, isTuned }: Rivals,
 ): ExpectationError | undefined {
   const parsed = readExpectation(text, protocols);
@@ -124,5 +130,5 @@ function limitError(
       expected: "a limit on the mean over seeds",
       hint: "remove the share of seeds, or move it to expect",
     };
-  return contextError(parsed, groups, sensorUnit);
+  return contextError(parsed, groups, units);
 }

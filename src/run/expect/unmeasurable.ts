@@ -2,6 +2,7 @@
 
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { findRadio } from "../../../sim/radio/medium-factory.ts";
+import { namesAlarm } from "../../scenario/alarms.ts";
 import { surveySources } from "../../scenario/describe-traffic.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { MetricNeed } from "../base/metric-types.ts";
@@ -68,7 +69,7 @@ const RULES: { readonly [need in MetricNeed]: NeedRule } = {
     remedy: "Write a sensor of the kind text",
   },
   alarm: {
-    mayBeMet: (settings) => hasAudienceLimit(settings, "alarm"),
+    mayBeMet: (settings) => namesAlarm(settings) || hasAudienceLimit(settings, "alarm"),
     noun: "a sensor with an alarm rule",
     remedy: "Write sensor and audience.alarm",
   },

@@ -56,7 +56,9 @@ export function repeatSamples(spec: WorldSpec, rounds: number): WorldSpec {
       },
     };
   };
-  const nodes = spec.nodes.map((node) => (node.sensor?.count ? { ...node, sensor: repeat(node.sensor) } : node));
+  const nodes = spec.nodes.map((node) =>
+    node.sensor?.count ? { ...node, sensor: repeat(node.sensor), otherSensors: node.otherSensors?.map(repeat) } : node,
+  );
   return { ...spec, nodes, durationUs: rounds * durationUs };
 }
 

@@ -1,20 +1,23 @@
 /** Scores a run's estimates and alarms. Test alarms get a run of their own, since they would count as messages, losses and costs of the site. */
 
 import { US_PER_S } from "../../../models/base/units.ts";
-import { evaluateEstimates } from "../evaluation/evaluate.ts";
+import type { NodeSpec } from "../../../sim/world-spec.ts";
+import { evaluateQuantities } from "../evaluation/evaluate-quantities.ts";
 import type { Evaluation } from "../evaluation/evaluation-result.ts";
 import { type SlowestAlarm, slowerAlarm } from "../evaluation/slowest-alarm.ts";
 import { settlingTimeUs } from "../metrics/settling.ts";
-import { CLEARING_US } from "../plan/test-alarms.ts";
+import { CLEARING_US, testsOf } from "../plan/test-alarms.ts";
 import { type ProtocolRun, recordFurtherRun } from "./record.ts";
 
 /** The run's own alarms and the test alarms share one delay. Yields during the run of the latter. */
 export function* evaluateRun(run: ProtocolRun): Generator<number, Evaluation> {
   const evaluation = scoreEstimates(run);
-  const tested = yield* testAlarms(run);
-  if (tested === undefined) return evaluation;
-  evaluation.totals.slowestAlarm = slowerAlarm(evaluation.slowestAlarm, tested);
-  return { ...evaluation, slowestAlarm: evaluation.totals.slowestAlarm };
+  const { totals } = evaluation;
+  for (const nodes of run.builtWorld.testedNodes ?? []) {
+    const tested = yield* testAlarms(run, nodes);
+    if (tested !== undefined) totals.slowestAlarm = slowerAlarm(totals.slowestAlarm, tested);
+  }
+  return { ...evaluation, slowestAlarm: totals.slowestAlarm };
 }
 
 /** Compares the subscribers' estimates with the ground truth. */
@@ -35,24 +38,20 @@ function scoreEstimates({
     outages: (node: number) => world.power.outagesOf(node),
     settlingUs: settlingTimeUs(record, world, "sample"),
     encoderOfNode: builtProtocol.encoderOfNode,
-    levelWidth: builtProtocol.encoder?.encoder.levelWidth,
+    encoder: builtProtocol.encoder?.encoder,
     // A reading that a full queue dropped was not published either.
     filtersCrossings: (node: number) => builtProtocol.filtersCrossings && record.droppedAtSource[node] === 0,
   };
-  return evaluateEstimates(estimates, input, builtWorld.context.trafficBytes === undefined ? undefined : record);
+  return evaluateQuantities(estimates, input, builtWorld.context.trafficBytes === undefined ? undefined : record);
 }
 
-/** The slowest alarm of a run with the test alarms; `undefined` without such a run. It ends early if they have all arrived. */
-function* testAlarms(run: ProtocolRun): Generator<number, SlowestAlarm | undefined> {
-  const { testedNodes: nodes, world: spec } = run.builtWorld;
-  if (nodes === undefined) return undefined;
+/** The slowest alarm of a run with these nodes' test alarms. It ends early if they have all arrived. */
+function* testAlarms(run: ProtocolRun, nodes: readonly NodeSpec[]): Generator<number, SlowestAlarm | undefined> {
+  const { world: spec } = run.builtWorld;
   function* runUntil(durationUs: number): Generator<number, SlowestAlarm | undefined> {
-    return scoreEstimates(yield* recordFurtherRun(run, { ...spec, nodes: nodes!, durationUs })).slowestAlarm;
+    return scoreEstimates(yield* recordFurtherRun(run, { ...spec, nodes, durationUs })).slowestAlarm;
   }
-  const lastUs = nodes.reduce(
-    (us, { sensor }) => Math.max(us, sensor?.tests?.at(-1)?.untilUs ?? 0),
-    spec.warmupUs ?? 0,
-  );
+  const lastUs = nodes.flatMap(testsOf).reduce((us, { untilUs }) => Math.max(us, untilUs), spec.warmupUs ?? 0);
   if (lastUs + CLEARING_US < spec.durationUs) {
     const slowest = yield* runUntil(lastUs + CLEARING_US);
     if ((slowest?.delayS ?? Infinity) * US_PER_S < CLEARING_US) return slowest;

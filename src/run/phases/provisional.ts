@@ -2,6 +2,7 @@
 
 import { US_PER_S } from "../../../models/base/units.ts";
 import { titlesField } from "../../scenario/protocol-titles.ts";
+import { unitsOf } from "../../scenario/sensor-units.ts";
 import { showField } from "../expect/parse-expectation.ts";
 import type { ProtocolResult, RunResult } from "../result/result.ts";
 import { describeFilter, describeHardware, findSharedSettings } from "../result/stated-settings.ts";
@@ -22,7 +23,7 @@ export function describeSite({ scenario, lastFork, world }: BuiltScenario) {
     ...findSharedSettings(scenario.settings),
     hardware: describeHardware(scenario.settings, world.nodes),
     ...(world.nodes.some(({ sensor }) => sensor?.texts && !sensor.texts.lessons) && { hasTexts: true as const }),
-    sensorUnit: scenario.sensorUnit ?? null,
+    ...unitsOf(scenario),
   };
 }
 

@@ -24,8 +24,8 @@ export interface BuiltWorld
   extends Pick<NetworkPlan, "givenLinks" | "isFullyMeasured">,
     Pick<SiteNames, "statedRoles"> {
   readonly world: WorldSpec;
-  /** Its nodes with their test alarms, if those have a run of their own. */
-  readonly testedNodes?: readonly NodeSpec[] | undefined;
+  /** For each quantity whose test alarms have a run of their own, the nodes with them. */
+  readonly testedNodes?: readonly (readonly NodeSpec[])[] | undefined;
   /** The medium of `world`, before a protocol changes it. */
   readonly medium: Medium;
   /** Present with `lifetime: followed`. */

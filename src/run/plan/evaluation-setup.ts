@@ -13,6 +13,7 @@ import { detectEvents } from "../truth/detection.ts";
 import { type EvaluatedSubscribers, selectSubscribers } from "../truth/evaluated-subscribers.ts";
 import { describePerNodeLimits, type EvaluationRules, hasLimit, rulesFor } from "../truth/evaluation-rules.ts";
 import { GroundTruth } from "../truth/ground-truth.ts";
+import { quantityViews, withEvents } from "../truth/quantity-views.ts";
 
 /** Shared by all protocols of a scenario. */
 export interface EvaluationSetup {
@@ -52,7 +53,13 @@ export function evaluationAssumptions(
 ): string[] {
   const sensing = nodes.filter(({ sensor, destinations }) => sensor !== undefined && destinations === undefined);
   return [
-    ...(sensing.length === 0 ? [] : eventSentences(rules, sensing)),
+    ...new Set(
+      sensing.length === 0
+        ? []
+        : withEvents(quantityViews({ rules, nodes: sensing })).flatMap((view) =>
+            eventSentences(view.rules, view.nodes),
+          ),
+    ),
     ...describePerNodeLimits(rules, nodes, unit),
     ...describeNearby(rules, nodes),
     ...(evaluated.slots < evaluated.members
@@ -191,19 +198,21 @@ export function undetectableEventWarnings(
     detectable += own;
     if (alarm.hysteresis && own < ownEvents) hidden += countDetectable(truth, { ...alarm, hysteresis: 0 }, grace) - own;
   }
+  const { quantity } = rules;
+  const path = quantity ? ["otherSensors", quantity.index - 1, "alarm"] : ["audience", "alarm"];
   if (hidden > Math.max(HIDDEN_EVENTS_MIN, HIDDEN_SHARE_MAX * events))
     throw new SetupError(
-      ["audience", "alarm", "hysteresis"],
+      [...path, "hysteresis"],
       `a hysteresis that hides ${formatShare(hidden / events)} of the events, because the alarm before them does not end`,
       "one that normal readings clear",
       "keep it below the distance from the normal readings to the limit",
     );
   const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
-  const setting = isOneSided && sensors.find(({ directionSetting }) => directionSetting)?.directionSetting;
+  const setting = isOneSided && !quantity && sensors.find(({ directionSetting }) => directionSetting)?.directionSetting;
   const remedy = setting
     ? `they go up or down at random, and the alarm has one side. Write sensor.${setting}: up or down`
     : "set limits that they cross, such as outside: [low, high]";
-  const text = `About ${formatShare(undetectableShare)} of the sensor's labelled events never reach audience.alarm, so every protocol misses them: ${remedy}.`;
-  return [diagnose("events-below-alarm", text, { path: "audience.alarm", values: { share: undetectableShare } })];
+  const text = `About ${formatShare(undetectableShare)} of ${quantity?.name ?? "the sensor"}'s labelled events never reach ${path.join(".")}, so every protocol misses them: ${remedy}.`;
+  return [diagnose("events-below-alarm", text, { path: path.join("."), values: { share: undetectableShare } })];
 }

@@ -3,6 +3,9 @@ import { type Encoder, extendEncoder } from "../../../models/base/encoder.ts";
 import { formatNameList } from "../../../models/base/text-format.ts";
 import { oneLine } from "../../../models/base/text-table.ts";
 import { baseName } from "../../../models/data/table/name-text.ts";
+import { EncoderError } from "../../../models/encoder/encoder-model.ts";
+import { withSegments } from "../../../models/encoder/joint-encoder.ts";
+import { LevelHdcEncoder } from "../../../models/encoder/level-hdc.ts";
 import { TextCodebook } from "../../../models/encoder/text-codebook.ts";
 import type { Protocol } from "../../../sim/host.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -49,7 +52,11 @@ function buildOrShareEncoder(built: BuiltWorld, settings: EncoderSettings): Enco
   const encoder =
     codebooks.get(settings) ?? builtInCatalogues.encoders[settings.kind].build(settings as never, built.encoding);
   if (encoder instanceof TextCodebook) sharedCodebooks.set(built, codebooks.set(settings, encoder));
-  return encoder;
+  const { joint } = built.world;
+  if (joint === undefined) return encoder;
+  if (encoder instanceof LevelHdcEncoder && settings.kind === "level-hdc")
+    return withSegments(encoder, settings.segments, joint, built.encoding.key);
+  throw new EncoderError("Only level-hdc has a segment for each of otherSensors.", ["kind"], "Use that encoder.");
 }
 
 /** Gives `form: float` to each text encoder whose form is not written. */

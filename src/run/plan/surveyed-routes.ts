@@ -6,6 +6,7 @@ import { World } from "../../../sim/world.ts";
 import { testAlarmsOf } from "../../scenario/alarms.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { BuiltWorld } from "./built-world.ts";
+import { testsOf } from "./test-alarms.ts";
 
 /** Whether the relay that fails, or the node with the lone alarm, depends on those routes. */
 export function needsSurvey({ routing, audience, faults = [] }: Settings): boolean {
@@ -19,7 +20,7 @@ export function surveyRoutes(
   { world: spec, testedNodes }: BuiltWorld,
   protocol: EquippedProtocol,
 ): Int32Array | undefined {
-  const tests = (testedNodes ?? spec.nodes).flatMap(({ sensor }) => sensor?.tests ?? []);
+  const tests = (testedNodes?.flat() ?? spec.nodes).flatMap(testsOf);
   const ofFaults = tests.filter(({ fault }) => fault !== undefined);
   const atUs = (ofFaults.length > 0 ? ofFaults : tests).reduce((us, { fromUs }) => Math.min(us, fromUs), Infinity);
   if (protocol.routes !== "rpl" || atUs === Infinity) return undefined;

@@ -13,6 +13,7 @@ import type { TestAlarmSettings } from "../../scenario/alarms.ts";
 import type { Disturbance } from "../site/faults.ts";
 import { alarmBounds } from "../truth/alarm-intervals.ts";
 import { type EvaluationRules, rulesFor } from "../truth/evaluation-rules.ts";
+import { quantityViews, seriesOf, withSeriesOf } from "../truth/quantity-views.ts";
 
 /** The site that is tested. */
 export interface TestedSite {
@@ -22,7 +23,7 @@ export interface TestedSite {
   /** Each node's next hop when the first fault is tested. */
   parents(): Int32Array;
   /** The time over which a node's episodes build up; 0 if they jump. */
-  riseUsOf(node: number): number;
+  riseUsOf(node: number, quantity: number): number;
 }
 
 interface PlannedTest extends AlarmTest {
@@ -30,8 +31,25 @@ interface PlannedTest extends AlarmTest {
   readonly stopped: ReadonlySet<number>;
 }
 
+/** The test alarms of all a node's sensors. */
+export function testsOf(node: NodeSpec): readonly AlarmTest[] {
+  return seriesOf(node).flatMap(({ tests = [] }) => tests);
+}
+
+/**
+ * The nodes of each run that has test alarms. In separate runs, each quantity is tested alone, since the message of one alarm would also
+ * carry the others.
+ */
+export function planTestedNodes(site: TestedSite, settings: TestAlarmSettings): (readonly NodeSpec[])[] {
+  const tested = quantityViews(site)
+    .map((view) => ({ ...view, nodes: withTestAlarms(view, settings) }))
+    .filter(({ nodes }) => nodes.some(({ sensor }) => sensor?.tests !== undefined));
+  if (settings.run !== "separate") return [tested.reduce(withSeriesOf, site.nodes)];
+  return tested.map((view) => withSeriesOf(site.nodes, view));
+}
+
 /** Adds the test alarms to the true readings of the nodes that have an alarm on a level. */
-export function withTestAlarms(site: TestedSite, settings: TestAlarmSettings): readonly NodeSpec[] {
+function withTestAlarms(site: TestedSite, settings: TestAlarmSettings): readonly NodeSpec[] {
   const { nodes, rules } = site;
   const testable = [...nodes.keys()].filter((node) => {
     const { alarm } = rulesFor(rules, node);
@@ -47,7 +65,10 @@ export function withTestAlarms(site: TestedSite, settings: TestAlarmSettings): r
   return nodes.map((spec, node) => {
     if (testsByNode[node].length === 0) return spec;
     const limits = alarmBounds(rulesFor(rules, node).alarm);
-    return { ...spec, sensor: withAlarms(spec.sensor!, testsByNode[node], limits, site.riseUsOf(node)) };
+    return {
+      ...spec,
+      sensor: withAlarms(spec.sensor!, testsByNode[node], limits, site.riseUsOf(node, rules.quantity?.index ?? 0)),
+    };
   });
 }
 

@@ -96,12 +96,13 @@ export class EstimateRecord implements Observer {
   readonly #pairs: PairIndex;
   /** Per pair: index of the message that gives the estimate, or −1. */
   readonly #held: Int32Array;
-  /** Per pair whose messages have no timestamps, the value of that message. */
-  readonly #bareValues = new Map<number, number>();
+  /** Per pair whose messages have no timestamps, the readings of that message. */
+  readonly #bareValues = new Map<number, number | string>();
   readonly #pair = new NumberColumn();
   readonly #atUs = new NumberColumn();
   readonly #takenUs = new NumberColumn();
-  readonly #value = new NumberColumn();
+  /** One column for each quantity. */
+  readonly #values = [new NumberColumn()];
   /** Only for updates that carry a trend. */
   readonly #trends = new Map<number, Trend>();
   /** Per pair, in time order. */
@@ -139,6 +140,8 @@ export class EstimateRecord implements Observer {
     _hops: number,
     atUs: number,
     perSample = 0,
+    _tensor?: unknown,
+    readings?: Float64Array,
   ): void {
     const slot = this.evaluated.slotOf[node];
     const from = this.#indexByName.get(origin);
@@ -151,8 +154,9 @@ export class EstimateRecord implements Observer {
     const held = this.#held[pair];
     if (published.isUntimed) {
       // A copy of the held value, as from a second gateway, changes nothing.
-      if (rank <= held && Object.is(value, this.#bareValues.get(pair))) return;
-      this.#bareValues.set(pair, value);
+      const bare = readings?.join() ?? value;
+      if (rank <= held && Object.is(bare, this.#bareValues.get(pair))) return;
+      this.#bareValues.set(pair, bare);
     } else if (held >= 0 && timestampMs <= published.stampMs.at(held)) return;
     if (held < 0 && rank > 0) this.lastAfterMiss = { subscriber: node, atUs, missedUs: published.atUs.at(rank - 1) };
     this.#held[pair] = rank;
@@ -160,7 +164,11 @@ export class EstimateRecord implements Observer {
     this.#pair.push(pair);
     this.#atUs.push(atUs);
     this.#takenUs.push(published.takenUs.at(rank));
-    this.#value.push(shortestFloat32Decimal(value));
+    this.#values[0].push(shortestFloat32Decimal(value));
+    for (let i = 1; i < (readings?.length ?? 0); i++) {
+      this.#values[i] ??= new NumberColumn();
+      this.#values[i].push(shortestFloat32Decimal(readings![i]));
+    }
   }
 
   toldOfConnection(node: number, origin: string, isConnected: boolean, atUs: number): void {
@@ -189,8 +197,9 @@ export class EstimateRecord implements Observer {
     return this.#statuses.get(this.#pairs.of(slot, node)) ?? [];
   }
 
-  /** The updates from a node that this slot's subscriber received. */
-  updates(slot: number, node: number): UpdateSeries {
+  /** The updates from a node that this slot's subscriber received, with the readings of one quantity. */
+  updates(slot: number, node: number, quantity = 0): UpdateSeries {
+    const values = this.#values[quantity];
     const { start, order } = this.#sorted();
     const pair = this.#pairs.of(slot, node);
     const first = start[pair];
@@ -198,7 +207,7 @@ export class EstimateRecord implements Observer {
       length: pair < 0 ? 0 : start[pair + 1] - first,
       atUs: (i) => this.#atUs.at(order[first + i]),
       takenUs: (i) => this.#takenUs.at(order[first + i]),
-      value: (i) => this.#value.at(order[first + i]),
+      value: (i) => values.at(order[first + i]),
     };
   }
 
@@ -207,8 +216,9 @@ export class EstimateRecord implements Observer {
     slot: number,
     node: number,
     { nodes, samplePeriodUs, durationUs }: Pick<EvaluationInput, "nodes" | "samplePeriodUs" | "durationUs">,
+    quantity = 0,
   ): UpdateSeries {
-    const updates = this.updates(slot, node);
+    const updates = this.updates(slot, node, quantity);
     if (this.#trends.size === 0) return updates;
     const { start, order } = this.#sorted();
     const first = start[this.#pairs.of(slot, node)];
@@ -222,12 +232,13 @@ export class EstimateRecord implements Observer {
 
   /** Fills an empty record with another's updates. */
   importUpdates({ columns, trends }: RecordedUpdates): void {
+    while (this.#columns().length < columns.length) this.#values.push(new NumberColumn());
     for (const [i, column] of this.#columns().entries()) for (const value of columns[i]) column.push(value);
     for (const [update, trend] of trends) this.#trends.set(update, trend);
   }
 
   #columns(): readonly NumberColumn[] {
-    return [this.#pair, this.#atUs, this.#takenUs, this.#value];
+    return [this.#pair, this.#atUs, this.#takenUs, ...this.#values];
   }
 
   /** Groups updates by pair with a stable counting sort, cached until more arrive. */

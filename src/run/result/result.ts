@@ -168,6 +168,8 @@ export interface RunResult extends SharedSettings {
   readonly hasTexts?: true | undefined;
   /** Unit of readings, tolerances and alarms: "°C"; `null` if the scenario names none. */
   readonly sensorUnit: string | null;
+  /** The unit of each of `otherSensors`, by its name; "" if it has none. */
+  readonly otherUnits?: { readonly [name: string]: string };
   readonly protocols: { readonly [name: string]: ProtocolResult };
   /** Present if the alarm limits are unedited examples. */
   readonly hasExampleAlarms?: boolean;

@@ -14,6 +14,7 @@ import type { drawsSetting } from "../../scenario/describe-nodes.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError, withSetupErrors } from "../base/setup-error.ts";
 import { createBoardLookup } from "./board.ts";
+import type { NodeSources } from "./node-sources.ts";
 
 /** A sensing node's hardware. Mains-powered nodes have it too, but do not use the battery. */
 export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "parts" | "boot" | "awake" | "panel"> {
@@ -22,12 +23,11 @@ export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "par
 
 /**
  * Returns a cached lookup from a node's groups to its hardware; later groups take precedence.
- * @param periodOf the sampling period by groups, µs
  * @throws SetupError if the settings cannot be satisfied
  */
 export function createEquipmentLookup(
   settings: Settings,
-  periodOf: (groups: readonly number[]) => number,
+  sourceOf: NodeSources["of"],
 ): (groups: readonly number[]) => Equipment {
   const { seed, epochMs, nodes, radio } = settings;
   const boardOf = createBoardLookup({ ...nodes, radio });
@@ -43,6 +43,9 @@ export function createEquipmentLookup(
     ...(draws && { parts: buildParts(draws, ["nodes", "groups", group]) }),
     ...(awake !== undefined && { awakeUs: awake }),
   }));
+  const ofOtherSensors = (settings.otherSensors ?? []).flatMap(({ draws = [] }, index) =>
+    buildParts(draws, ["otherSensors", index]),
+  );
   const cache = new Map<string, Equipment>();
   return (groups) => {
     const key = groups.join();
@@ -50,9 +53,12 @@ export function createEquipmentLookup(
     if (cached !== undefined) return cached;
     let merged = common;
     for (const group of groups) merged = { ...merged, ...overrides[group] };
-    const { battery, accelerator, parts, awakeUs } = merged;
+    const { battery, accelerator, awakeUs } = merged;
     const board = boardOf(groups);
-    const periodUs = periodOf(groups);
+    const { sensor, others } = sourceOf(groups);
+    const { periodUs } = sensor;
+    const addsParts = ofOtherSensors.length > 0 && others !== undefined;
+    const parts = addsParts ? [...(merged.parts ?? []), ...ofOtherSensors] : merged.parts;
     const solar = "solar" in battery.choice ? battery.choice.solar : undefined;
     const charging = { epochMs, key: streamKey(seed, "clouds") };
     const boot = withSetupErrors(["radio"], () => findRadio(radio.kind)?.bootBeforeSample?.(radio, board));

@@ -12,12 +12,15 @@ import type { Settings } from "../../scenario/resolved.ts";
 import type { SettingPath } from "../../scenario/value-error.ts";
 import { SetupError, withSetupErrors } from "../base/setup-error.ts";
 import type { FileTexts } from "./file-texts.ts";
+import { buildOtherSensors, type OtherSensor } from "./other-sensors.ts";
 import { buildSensor } from "./sensor.ts";
 
 /** A sensor or traffic generator, with the path of its settings. */
 export interface NodeSource extends Partial<Pick<NonNullable<Settings["traffic"]>, "from" | "to">> {
   readonly sensor: Sensor;
   readonly path: SettingPath;
+  /** The sensors that are read together with it. */
+  readonly others?: readonly OtherSensor[] | undefined;
 }
 
 /** What a node sends, and where. */
@@ -39,16 +42,19 @@ export interface NodeSources {
  * @throws SetupError for invalid settings, or if the samples of a group are of another type than the others
  */
 export function buildNodeSources(settings: Settings, text: FileTexts): NodeSources {
+  const buildSensing = (own: Settings["sensor"], path: SettingPath) => {
+    const first = { settings: own, sensor: buildSensor(own, text, path), path };
+    const isEmpty = own.kind === "none";
+    const others = isEmpty ? undefined : settings.otherSensors && buildOtherSensors(settings.otherSensors, first, text);
+    return { sensor: first.sensor, path, isEmpty, others };
+  };
   const build = (
     { sensor, traffic }: { readonly [K in "sensor" | "traffic"]?: Settings[K] | undefined },
     at: SettingPath,
   ): (NodeSource & { readonly isEmpty?: boolean })[] => {
     const sensorPath = [...at, "sensor"];
     const path = [...at, "traffic"];
-    const sensors =
-      sensor === undefined
-        ? []
-        : [{ sensor: buildSensor(sensor, text, sensorPath), path: sensorPath, isEmpty: sensor.kind === "none" }];
+    const sensors = sensor === undefined ? [] : [buildSensing(sensor, sensorPath)];
     if (traffic === undefined) return sensors;
     // The settings were decoded with this kind's description.
     const generator = withSetupErrors(path, () => trafficGenerators[traffic.kind].build(traffic as never, undefined));
@@ -58,6 +64,8 @@ export function buildNodeSources(settings: Settings, text: FileTexts): NodeSourc
   const byGroup = (settings.nodes.groups ?? []).map((group, index) => build(group, ["nodes", "groups", index]));
   const used = [common, ...byGroup].flat().filter(({ isEmpty }) => !isEmpty);
   const main = used.find(({ sensor }) => sensor.traffic === undefined) ?? used[0] ?? common[0];
+  if (settings.otherSensors !== undefined && main.others === undefined)
+    throw new SetupError(["otherSensors"], "other sensors without a first one", "a sensor", "make one of them sensor");
   for (const source of used) if (source !== common[0]) checkFurtherSource(source, main);
   const of = (groups: readonly number[]) =>
     [common, ...groups.map((group) => byGroup[group])].flat().findLast(({ from }) => from === undefined)!;

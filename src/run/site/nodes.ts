@@ -70,7 +70,7 @@ export function buildNodes(
     const sender = senderOf(vertex);
     const index = isGateway ? 0 : sensing++;
     if (sender === undefined) return node;
-    const { sensor, path, destinations } = sender;
+    const { sensor, path, destinations, others } = sender;
     // A log of messages has no period, and so no phase.
     const isAligned = settings.samplingPhase === "aligned" || (sensor.hasRecordedTimes && sensor.texts !== undefined);
     const phase = isAligned ? 0 : uniform(deriveKey(phaseKey, name), 0);
@@ -84,7 +84,13 @@ export function buildNodes(
     const series = withSetupErrors(path, () =>
       sensor.series(original ?? name, index, key, startUs, settings.durationUs, site),
     );
-    return { ...node, sensor: series, ...(destinations && { destinations }) };
+    const otherSensors = others?.map(({ settings: { name: own }, sensor: other }) => {
+      const ownSite = { ...site, sharedKey: deriveKey(sharedKey, own) };
+      // A log starts at an offset, whereas generated readings start with the node.
+      const ownStartUs = other.durationUs === undefined ? bootUs + phaseUs : startUs;
+      return other.series(original ?? name, index, deriveKey(key, own), ownStartUs, settings.durationUs, ownSite);
+    });
+    return { ...node, sensor: series, ...(otherSensors && { otherSensors }), ...(destinations && { destinations }) };
   });
 }
 

@@ -18,12 +18,14 @@ type Contents = Map<string, string | undefined>;
 /**
  * Builds the sensor, or reuses the last one at its path.
  * @param at the path of its settings
+ * @param first see `SensorContext`. `settings` must hold all of it that matters, for the cache.
  * @throws SetupError for invalid settings or files
  */
 export function buildSensor(
   settings: Settings["sensor"],
   text: FileTexts,
   at: readonly (string | number)[] = ["sensor"],
+  first?: Sensor,
 ): Sensor {
   const key = JSON.stringify(settings);
   const contents: Contents = new Map();
@@ -47,7 +49,7 @@ export function buildSensor(
     }
   }
   const sensor = withSetupErrors(at, () =>
-    builtInCatalogues.sensors[settings.kind].build(settings as never, { text: read, long }),
+    builtInCatalogues.sensors[settings.kind].build(settings as never, { text: read, long, first }),
   );
   if (contents.size > 0 || sensor.signal !== undefined) cache.set(at.join(), { settings: key, contents, sensor });
   return sensor;

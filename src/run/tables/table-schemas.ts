@@ -140,11 +140,17 @@ const latencies = {
   latencyS: required("number", "Latency at this quantile.", "s"),
 } as const satisfies Columns;
 
+const quantity = {
+  ...required("text", "The name of one of otherSensors, whose unit the values then have; empty for sensor."),
+  isLater: true,
+} as const;
+
 /** Ground truth of selected nodes: one row per change, downsampled for plotting if long. Every sample behind an estimate has a row. */
 const truth = {
   node,
   atS: required("number", "From the start of the run; the value holds until the next row.", "s"),
   value: optional("number", "The true value; undefined while the sensor is absent.", "sensor"),
+  quantity,
 } as const satisfies Columns;
 
 /** One subscriber's estimates of those nodes. */
@@ -154,6 +160,7 @@ const beliefs = {
   atS: required("number", "From the start of the run; the estimate holds until the next row.", "s"),
   value: optional("number", "The estimate; undefined where there is none from here on.", "sensor"),
   takenS: required("number", "Time of the underlying sample; always covered by a ground-truth row.", "s"),
+  quantity,
 } as const satisfies Columns;
 
 /** Per protocol, selected node and ground-truth event; an evenly spaced subset if there are very many. */
@@ -164,6 +171,7 @@ const events = {
   endS: required("number", "When it ended.", "s"),
   detected: required("boolean", "Whether the subscriber whose estimates are shown detected it."),
   delayS: optional("number", "From its start to its detection; undefined where it was missed.", "s"),
+  quantity,
 } as const satisfies Columns;
 
 /** For text sensors: the events that the texts report, per protocol, of as many whole nodes as fit 10,000 rows. */

@@ -104,13 +104,13 @@ function lastNotAfter(times: readonly number[], atS: number): number {
 /** Maximum nodes shown, and how many of them are selected by missed events. */
 const NODES_MAX = 12;
 const MOST_MISSED_MAX = 8;
-/** Page limits: total rows of ground truth and estimates, and events per node. */
+/** Page limits: total rows of each quantity's ground truth and estimates, and events per node. */
 const ROWS_TOTAL_MAX = 15_000;
 const EVENTS_MAX = 4000;
 
 export interface ProtocolEvaluation {
   readonly protocol: string;
-  readonly evaluation: Pick<Evaluation, "missedEvents" | "trace">;
+  readonly evaluation: Pick<Evaluation, "missedEvents" | "trace" | "otherTraces">;
   /** Those that an answer may name: the first to die, and the one with the slowest alarm. */
   readonly namedNodes?: readonly string[] | undefined;
 }
@@ -131,20 +131,23 @@ export function buildTimeSeriesTables(
     ),
   );
   const rows = Math.floor(ROWS_TOTAL_MAX / Math.max(1, chosen.length));
-  for (const plotted of chosen) {
-    const { name } = nodes[plotted];
-    const traces = evaluations.map(({ evaluation }) => evaluation.trace([plotted], EVENTS_MAX));
-    const series = { truth: traces.at(0)?.truth ?? [], beliefs: traces.map((trace) => trace.beliefs) };
-    const sampled = downsampleSeries(series, rows);
-    for (const { atS, value } of sampled.truth) truth.push({ node: name, atS, value });
-    evaluations.forEach(({ protocol }, i) => {
-      for (const { atS, value, takenS } of sampled.beliefs[i])
-        beliefs.push({ protocol, node: name, atS, value, takenS });
-      for (const { startS, endS, isDetected, delayS } of traces[i].events) {
-        events.push({ protocol, node: name, startS, endS, detected: isDetected, delayS });
-      }
-    });
-  }
+  const quantities = ["", ...(evaluations.at(0)?.evaluation.otherTraces ?? []).map(({ quantity }) => quantity)];
+  for (const [index, quantity] of quantities.entries())
+    for (const plotted of chosen) {
+      const { name } = nodes[plotted];
+      const traces = evaluations.map(({ evaluation }) =>
+        (evaluation.otherTraces?.[index - 1] ?? evaluation).trace([plotted], EVENTS_MAX),
+      );
+      const series = { truth: traces.at(0)?.truth ?? [], beliefs: traces.map((trace) => trace.beliefs) };
+      const sampled = downsampleSeries(series, rows);
+      for (const { atS, value } of sampled.truth) truth.push({ node: name, atS, value, quantity });
+      evaluations.forEach(({ protocol }, i) => {
+        for (const { atS, value, takenS } of sampled.beliefs[i])
+          beliefs.push({ protocol, node: name, atS, value, takenS, quantity });
+        for (const { startS, endS, isDetected, delayS } of traces[i].events)
+          events.push({ protocol, node: name, startS, endS, detected: isDetected, delayS, quantity });
+      });
+    }
   return { truth: truth.table(), beliefs: beliefs.table(), events: events.table() };
 }
 

@@ -1,11 +1,12 @@
 /** The inputs of an evaluation, with each node's tolerance and alarm rule from `audience` and `audience.perNode`. */
 
+import type { Encoder } from "../../../models/base/encoder.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import type { Outage } from "../../../sim/node/outages.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
-import type { AudienceSettings } from "../../scenario/resolved.ts";
+import type { AudienceSettings, Settings } from "../../scenario/resolved.ts";
 import { didYouMean } from "../../scenario/value-error.ts";
 import { SetupError } from "../base/setup-error.ts";
 import type { NearbySubscriptions } from "../site/nearby-subscriptions.ts";
@@ -13,7 +14,15 @@ import type { NearbySubscriptions } from "../site/nearby-subscriptions.ts";
 /** A node's tolerance and alarm rule. */
 type NodeLimits = Pick<AudienceSettings, "tolerance" | "alarm">;
 
-/** The scenario's evaluation rules. */
+/** One of `otherSensors`. */
+export interface OtherQuantity {
+  /** Its place among a sample's readings, from 1. */
+  readonly index: number;
+  readonly name: string;
+  readonly unit: string | undefined;
+}
+
+/** The scenario's evaluation rules. They concern `sensor`; see `quantityViews` for the others. */
 export interface EvaluationRules extends NodeLimits, Pick<AudienceSettings, "grace"> {
   /** Per-node overrides; see `rulesFor`. */
   readonly perNode?: readonly (NodeLimits | undefined)[];
@@ -21,6 +30,9 @@ export interface EvaluationRules extends NodeLimits, Pick<AudienceSettings, "gra
   readonly bySubject?: true;
   /** With `audience.hops`, the only pairs that count. */
   readonly nearby?: NearbySubscriptions;
+  readonly others?: readonly (OtherQuantity & Pick<NodeLimits, "alarm">)[];
+  /** In the view of one of those: which. */
+  readonly quantity?: OtherQuantity;
   /** Set if faults should meet test alarms, but no node can have one. */
   readonly isUntested?: true;
 }
@@ -40,8 +52,8 @@ export interface EvaluationInput {
   readonly heartbeats: readonly Heartbeat[];
   /** Whether a node's filter explains a reading that starts an alarm and was not published. Default: no. */
   filtersCrossings?(node: number): boolean;
-  /** The step to which the protocol's encoder rounds a reading. */
-  readonly levelWidth?: number | undefined;
+  /** The protocol's encoder, which may round a reading. */
+  readonly encoder?: Encoder | undefined;
   /** With a list of encoders: each node's index in it. */
   readonly encoderOfNode?: ArrayLike<number> | undefined;
   /** Each node's time of death, or `Infinity`. */
@@ -62,7 +74,7 @@ const MAX_LISTED = 5;
  * @throws SetupError for limits on a non-sensing node, duplicates, or limits on texts
  */
 export function buildEvaluationRules(
-  audience: AudienceSettings,
+  { audience, otherSensors }: Pick<Settings, "audience" | "otherSensors">,
   nodes: readonly NodeSpec[],
   originals: ReadonlyMap<string, string> = new Map(),
 ): EvaluationRules {
@@ -70,7 +82,9 @@ export function buildEvaluationRules(
   if (sensors.some((sensor) => sensor !== undefined && isSymbolic(sensor)))
     return buildSymbolicRules(audience, sensors);
   const { tolerance, alarm, grace, perNode } = audience;
-  if (perNode === undefined) return { tolerance, alarm, grace };
+  const others = otherSensors?.map(({ name, unit, alarm }, i) => ({ index: i + 1, name, unit, alarm }));
+  const common = { tolerance, alarm, grace, ...(others && { others }) };
+  if (perNode === undefined) return common;
   const names = nodes.filter(({ sensor }) => sensor !== undefined).map(({ name }) => name);
   const nameSet = new Set(names);
   const overrides = new Map<string, NodeLimits>();
@@ -80,7 +94,7 @@ export function buildEvaluationRules(
     overrides.set(node, { tolerance: limits.tolerance ?? tolerance, alarm: limits.alarm ?? alarm });
   }
   const limitsOf = ({ name }: NodeSpec) => overrides.get(name) ?? overrides.get(originals.get(name) ?? name);
-  return { tolerance, alarm, grace, perNode: nodes.map(limitsOf) };
+  return { ...common, perNode: nodes.map(limitsOf) };
 }
 
 /**
@@ -104,7 +118,7 @@ function buildSymbolicRules(
       ["audience", limitKey],
       "a numeric limit with a sensor that produces texts, or several quantities at once",
       "no such limit",
-      "events are labelled in the log: name its column under sensor.event",
+      "events are labelled in the log: name its column under sensor.event. For limits on several quantities, use otherSensors",
     );
   const hasSubjects = sensors.some((sensor) => sensor?.subjects !== undefined);
   // Subjects either match or do not.
@@ -119,11 +133,6 @@ function perNodeError(found: string, hint?: string): SetupError {
 export function rulesFor(rules: EvaluationRules, node: number): EvaluationRules {
   const overrides = rules.perNode?.[node];
   return overrides === undefined ? rules : { ...overrides, grace: rules.grace };
-}
-
-/** Whether any node has an alarm on a level, and not only on a rate. */
-export function hasLevelAlarm({ alarm, perNode = [] }: AudienceSettings): boolean {
-  return [alarm, ...perNode.map((own) => own.alarm)].some((rule) => rule !== undefined && rule.rate === undefined);
 }
 
 /** Whether any node has this limit. */

@@ -73,6 +73,7 @@ export function gossipProtocol(seed: string): Protocol {
       range: [20, 80],
       levels: undefined,
       deadband: undefined,
+      segments: undefined,
       operations: undefined,
       weights: undefined,
       size: undefined,

@@ -17,6 +17,7 @@ import { STUDIES, type StudyName } from "./studies.ts";
 import { studyCommand } from "./study-command.ts";
 import { listStudyNotes, SHARED_METHOD } from "./study-notes.ts";
 import type { Results } from "./summary.ts";
+import { renderSummedData, SUMMED_NAMES } from "./summed-text.ts";
 import { renderTopicData, topicOf } from "./topics/index.ts";
 import { scenarioLink } from "./topics/topic.ts";
 
@@ -133,6 +134,7 @@ export function renderAppendix(results: Results, stale: readonly Stale[]): strin
     renderAssumptionData(results),
     renderSampling(results),
     renderDriftData(results, commands(...DRIFT_NAMES)),
+    renderSummedData(results, commands(...SUMMED_NAMES)),
     renderSite(results, "published", "The published benchmark"),
     ...SITES.map((site) => renderSite(results, site, SITE_LABELS[site])),
     ...VARIANTS.map((site) => renderSite(results, site, VARIANT_LABELS[site])),

@@ -14,6 +14,7 @@ import { bestVariant, entryOf, filterGain, ratioBetween, tabledLead } from "./st
 import { STUDIES } from "./studies.ts";
 import { studyCommand } from "./study-command.ts";
 import type { Results } from "./summary.ts";
+import { renderSummedChanges } from "./summed-text.ts";
 import { TOPICS, topicOf } from "./topics/index.ts";
 
 const SUMMARY = `# When does Resonance beat MQTT?
@@ -133,6 +134,7 @@ export function renderPaper(results: Results, stale: readonly Stale[]): string {
     renderBudget(results),
     renderFilter(results),
     renderDrift(results),
+    renderSummedChanges(results),
     renderBenchmark(results),
     renderParts(results),
     renderAssumptions(results),

@@ -11,6 +11,7 @@ import { PHASE_LOCK_STUDIES } from "./definitions/phase-lock.ts";
 import { PREDICTION_STUDIES } from "./definitions/predictions.ts";
 import { SEARCH_STUDIES } from "./definitions/searches.ts";
 import { SITE_STUDIES } from "./definitions/sites.ts";
+import { SUMMED_STUDIES } from "./definitions/summed-changes.ts";
 import { WHOLE_SYSTEM_STUDIES } from "./definitions/whole-system.ts";
 
 export const STUDIES = {
@@ -18,6 +19,7 @@ export const STUDIES = {
   ...SEARCH_STUDIES,
   ...CURVE_STUDIES,
   ...DRIFT_STUDIES,
+  ...SUMMED_STUDIES,
   ...ASSUMPTION_STUDIES,
   ...PREDICTION_STUDIES,
   ...PART_STUDIES,

@@ -39,6 +39,16 @@ const BY_NAME = new Intl.Collator("en", { numeric: true });
 type EventSpans = EstimateData["events"][number];
 type EstimateData = ReturnType<typeof buildEstimateData>;
 
+/** Lists each of `otherSensors` like a node of its own: "node-3: humidity, %". */
+function withQuantitiesAsNodes(tables: RunTables, { otherUnits }: RunResult): RunTables {
+  if (otherUnits === undefined) return tables;
+  const rename = <Table extends RunTables["truth" | "beliefs" | "events"]>(table: Table): Table => {
+    const labels = table.quantity.map((name) => name && `: ${[name, otherUnits[name]].filter(Boolean).join(", ")}`);
+    return { ...table, node: table.node.map((node, row) => node + labels[row]) };
+  };
+  return { ...tables, truth: rename(tables.truth), beliefs: rename(tables.beliefs), events: rename(tables.events) };
+}
+
 /** Extracts ground truth and estimates from the tables, which are downsampled for long runs. `isCut`: events were left out. */
 function buildEstimateData(tables: RunTables, durationS: number, time: TimeUnit) {
   const { truth, beliefs } = tables;
@@ -103,7 +113,10 @@ function estimateChartSpec(result: RunResult, data: EstimateData, node: string, 
   const time = chooseTimeUnit(durationS);
   const end = durationS / time.seconds;
   const last = `min(${end}, from + span)`;
-  const valueTitle = sensorUnit === null ? "value" : `value, ${printable(sensorUnit)}`;
+  const valueTitle =
+    sensorUnit === null
+      ? "value"
+      : `value, ${printable(sensorUnit)}${result.otherUnits ? " or the unit selected" : ""}`;
   // Keeps the spans that overlap the visible window, and clips them to it.
   const clipToWindow = [
     { flatten: ["start", "end"] },
@@ -212,10 +225,15 @@ const WINDOWS_PER_RUN_MAX = 150;
 
 /** Charts one node's ground truth, estimates and events over time, with selectors for node and window. */
 export function estimateChart(result: RunResult, tables: RunTables): Chart | undefined {
-  const data = buildEstimateData(tables, result.durationS, chooseTimeUnit(result.durationS));
+  const data = buildEstimateData(
+    withQuantitiesAsNodes(tables, result),
+    result.durationS,
+    chooseTimeUnit(result.durationS),
+  );
   if (data.nodes.length === 0 || data.truth.every(({ value }) => value.every((sample) => sample === null)))
     return undefined;
   const node = mostEventfulNode(data);
+  const nodeCount = data.nodes.length / (1 + Object.keys(result.otherUnits ?? {}).length);
   const isDownsampled = hasFewerThanSamples(data, tables.nodes, node);
   return {
     id: "belief",
@@ -225,8 +243,8 @@ export function estimateChart(result: RunResult, tables: RunTables): Chart | und
       data.events.length > 0
         ? `Shaded: an alarm${data.missed.length > 0 ? "; a cross above it: missed with the protocol of that colour" : ""}.`
         : "",
-      data.nodes.length < result.nodes
-        ? `Time series are stored for ${count(data.nodes.length)} of the ${count(result.nodes)} nodes; only these are listed.`
+      nodeCount < result.nodes
+        ? `Time series are stored for ${count(nodeCount)} of the ${count(result.nodes)} nodes; only these are listed.`
         : "",
       isDownsampled ? "Lines are downsampled: peaks are kept, as is the estimate at the time of the next point." : "",
       data.isCut ? "Not all alarms are marked." : "",
@@ -249,7 +267,10 @@ const DOWNSAMPLED_BELOW = 0.9;
 
 function hasFewerThanSamples({ truth }: EstimateData, nodes: RunTables["nodes"], node: string): boolean {
   const points = truth.find((line) => line.node === node)?.t.length ?? 0;
-  const samples = nodes.node.reduce((max, name, row) => (name === node ? Math.max(max, nodes.samples[row]) : max), 0);
+  const samples = nodes.node.reduce(
+    (max, name, row) => (name === node || node.startsWith(`${name}: `) ? Math.max(max, nodes.samples[row]) : max),
+    0,
+  );
   return points < DOWNSAMPLED_BELOW * samples;
 }
 

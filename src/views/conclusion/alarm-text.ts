@@ -46,10 +46,10 @@ export function slowestAlarmSentences(decision: Decision): readonly string[] {
   const entries = groups.flatMap((group) => group.entries);
   const alarm = findDecidingAlarm(decision);
   if (alarm === undefined || study.hasTexts) return [];
-  const { arm, node, fault, delayS, lastsS, samplingS, isWithheld, isTest } = alarm;
+  const { arm, node, quantity, fault, delayS, lastsS, samplingS, isWithheld, isTest } = alarm;
   const names = new ArmNames(study);
   const row = study.arms.length > 1 && names.label({ protocol: arm.protocol, settings: parametersOf(arm) });
-  const where = `(${[row, node, fault].filter(Boolean).join(", ")})`;
+  const where = `(${[row, node, quantity, fault].filter(Boolean).join(", ")})`;
   const cause = isWithheld ? `, because the filter withheld it; ${CROSSINGS_REMEDY}` : "";
   if (delayS === undefined) {
     if (isCounted(alarm))

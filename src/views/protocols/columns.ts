@@ -6,7 +6,7 @@ import { columnTitle } from "../../../reports/answer/cell-text.ts";
 import { matchesScenarioName } from "../../../reports/protocol-names.ts";
 import type { TextColumn } from "../../../reports/terminal-text.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { describeMetric, isAbsoluteError, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { describeMetric, MISSED_ALARMS, readingUnitOf } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result/result.ts";
 import { isInference, profileOf } from "../../study/candidates.ts";
 import { toShownError } from "../../study/error-metric.ts";
@@ -120,7 +120,12 @@ export function errorColumns(rows: readonly ArmSummary[], result: RunResult): re
     .filter(([metric]) => rows.some(({ estimate }) => estimate((run) => metricValue(run, metric)) !== undefined))
     .map(([metric, show]) => {
       const { title, unit } = readingColumn(metric, [], result);
-      return estimateColumn(isAbsoluteError(metric) ? columnTitle({ title, unit }) : title, metric, show, NOT_KNOWN);
+      return estimateColumn(
+        readingUnitOf(metric, {}) !== undefined ? columnTitle({ title, unit }) : title,
+        metric,
+        show,
+        NOT_KNOWN,
+      );
     });
 }
 

@@ -3,7 +3,7 @@
 import type { Row } from "../../../reports/answer/answer.ts";
 import type { MetricName } from "../../run/metrics/catalogue.ts";
 import { metricValue } from "../../run/metrics/metric-value.ts";
-import { describeMetric, MISSED_ALARMS } from "../../run/metrics/registry.ts";
+import { describeMetric, MISSED_ALARMS, readingUnitOf, type SensorUnits } from "../../run/metrics/registry.ts";
 import type { Metrics, RunResult } from "../../run/result/result.ts";
 import { hasTraffic } from "../../study/study.ts";
 import { isFollowed, markProjected } from "../conclusion/life-notes.ts";
@@ -44,7 +44,7 @@ export function metricGroups(result: RunResult): readonly MetricGroup[] {
     energyGroup(all),
     lifetimeGroup(all, result.nodes),
     optionalGroup("Solar panels", "harvestedJ", "lowestCharge", "downS"),
-    ...(all.some(hasTraffic) ? [] : [suppressionGroup(all, result.sensorUnit)]),
+    ...(all.some(hasTraffic) ? [] : [suppressionGroup(all, result)]),
     optionalGroup("Start-up", "startupS", "startupBytes", "startupEnergyJ", "warmupBytes", "warmupEnergyJ"),
     ...(all.some((m) => typeof m.dioMessages === "number") ? [optionalGroup("RPL", ...RPL_ROWS)] : []),
     optionalGroup("TSCH", "tschJoinS", "tschUnjoined", "tschSyncLosses", "tschBusiestCellShare"),
@@ -204,13 +204,14 @@ function lifetimeBasis(metrics: Metrics): string | null {
 }
 
 /** Cost of suppression: unsent anomalies, missed events, and age and error of the sinks' estimates. */
-function suppressionGroup(all: readonly Metrics[], sensorUnit: string | null): MetricGroup {
+function suppressionGroup(all: readonly Metrics[], units: SensorUnits): MetricGroup {
   const alarms = ["falseAlarms", "detectionDelayS", "alarmDelayS", "staleAlarmS"] as const;
   const estimates = [
     "aoiS",
     "aoiiS",
     "nrmse",
     "rmse",
+    "otherRmse",
     "overallNrmse",
     "accuracy",
     "accuracyByEncoders",
@@ -222,8 +223,10 @@ function suppressionGroup(all: readonly Metrics[], sensorUnit: string | null): M
   const hasLateEvents = all.some((m) => (m.settledEvents ?? m.events) !== m.events);
   const settled = hasLateEvents ? (["settledEvents", "settledMissedEvents"] as const) : [];
   const deaths = ["deathNoticeS", "unnoticedDeaths", "falseDeathNotices"] as const;
-  const withSensorUnit = (row: NumberRow): NumberRow =>
-    row.path === "rmse" && sensorUnit ? { ...row, label: `${row.label} (${sensorUnit})` } : row;
+  const withSensorUnit = (row: NumberRow): NumberRow => {
+    const unit = readingUnitOf(row.path ?? "", units);
+    return unit ? { ...row, label: `${row.label} (${unit})` } : row;
+  };
   return {
     heading: "Cost of suppression",
     rows: [

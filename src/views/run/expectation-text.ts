@@ -2,7 +2,7 @@
 
 import { count, formatCountOf, formatShare, formatShareFigure } from "../../../models/base/number-format.ts";
 import { joinList } from "../../../models/base/text-format.ts";
-import { isAbsoluteError } from "../../run/metrics/registry.ts";
+import { readingUnitOf } from "../../run/metrics/registry.ts";
 import type { CheckedExpectation, FoundValue, RunResult } from "../../run/result/result.ts";
 import {
   type ExpectedOfArm,
@@ -114,7 +114,7 @@ function formatRelative(expectation: StudyExpectation, words: Pick<SettingNames,
     if (!Number.isFinite(mean))
       return `${mean < 0 ? other : name} has no finite value, and ${mean < 0 ? name : other} has one`;
     const range = interval ? `, 95 % CI ${format(interval.low)} to ${format(interval.high)}` : "";
-    return `${name} − ${other}: ${`${format(mean)} ${isAbsoluteError(metric) ? written : unit}`.trim()}${range}, ${formatCountOf(n, "paired seed")}`;
+    return `${name} − ${other}: ${`${format(mean)} ${readingUnitOf(metric, {}) === undefined ? unit : written}`.trim()}${range}, ${formatCountOf(n, "paired seed")}`;
   });
   const left = deciding.length > clauses.length ? ["and others"] : [];
   const more = seedsToDecide(expectation);

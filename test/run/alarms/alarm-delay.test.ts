@@ -94,7 +94,8 @@ describe("test alarms", () => {
     return build(loaded, text);
   };
   const testedIn = (scenario: object) =>
-    partOf(builtOf(scenario), "mqtt-sn").testedNodes?.flatMap(({ name, sensor }) => (sensor?.tests ? name : [])) ?? [];
+    partOf(builtOf(scenario), "mqtt-sn").testedNodes?.[0].flatMap(({ name, sensor }) => (sensor?.tests ? name : [])) ??
+    [];
 
   it.each([star.verdict, undefined])("meet a fault at every node, under the verdict %o", (verdict) => {
     expect(testedIn({ ...star, faults, verdict })).toEqual(["node-1", "node-2", "node-3", "node-4"]);
@@ -155,7 +156,7 @@ describe("test alarms", () => {
 
   it("of a fault replace one without a fault that would hide them", () => {
     const audience = { ...QUIET.audience, testAlarms: { at: "25 min" } };
-    const nodes = partOf(builtOf({ ...star, faults, audience }), "mqtt-sn").testedNodes!;
+    const nodes = partOf(builtOf({ ...star, faults, audience }), "mqtt-sn").testedNodes![0];
     expect(nodes.find(({ sensor }) => sensor?.tests)!.sensor!.tests).toMatchObject([{ fault: "gateway-1 down" }]);
   });
 
@@ -194,7 +195,7 @@ describe("test alarms", () => {
       const { world, testedNodes, faults: drawn } = part;
       const parents = surveyRoutes(part, built.protocols[0].protocol)!;
       const relay = world.nodes.findIndex(({ name }) => name === drawn![0].who[0]);
-      let hop = testedNodes!.findIndex(({ sensor }) => sensor?.tests);
+      let hop = testedNodes![0].findIndex(({ sensor }) => sensor?.tests);
       while (hop >= 0 && hop !== relay) hop = parents[hop];
       return { isBehind: hop === relay, differs: drawn![0].who[0] !== built.faults![0].who[0] };
     });

@@ -5,10 +5,9 @@ import { withEncodingRemedy } from "../../../../models/data/table/invalid-bytes.
 import { baseName } from "../../../../models/data/table/name-text.ts";
 import { type LogText, toLogText } from "../../../../models/data/table/sample.ts";
 import { summariseRecordings } from "../../../../models/sensor/reading-summary.ts";
-import { parseQuantity } from "../../../scenario/quantity.ts";
+import { LogError } from "../../../input/log/log-error.ts";
 import {
   type ColumnQuestion,
-  detectAnyLog,
   diagnoseRows,
   formatLogSummary,
   type LogHints,
@@ -19,7 +18,8 @@ import { type NodeRange, unreachedAlarmWarning } from "./alarm-coverage.ts";
 import { checkAlarmFits, fitAlarmToLog, type ParsedAlarm } from "./alarm-option.ts";
 import { checkLogEncoding } from "./log-encoding.ts";
 import { draftTextScenario } from "./messages-template.ts";
-import { renderNumericScenario, widenedDeadbandNotes } from "./readings-template.ts";
+import { detectColumns, otherSensorLines } from "./other-columns.ts";
+import { renderNumericScenario, usableUnit, widenedDeadbandNotes } from "./readings-template.ts";
 import { shortLogWarnings } from "./scenario-template.ts";
 
 export interface DraftOptions {
@@ -72,7 +72,13 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
 function draftForContent(file: string, content: LogText, options: DraftOptions): ScenarioDraft {
   const fileName = baseName(file);
   const path = scenarioPath(options.folder, file);
-  const detected = detectAnyLog(content, fileName, options.hints ?? {});
+  const { first: detected, others } = detectColumns(content, fileName, options.hints ?? {});
+  if (others.length > 0 && !options.comparesFilters)
+    throw new LogError({
+      path: "value",
+      cause: `advise reads one column, and --value names ${1 + others.length}`,
+      cure: "Name one, or use init with the same --value, which drafts a scenario of nodes that measure them all",
+    });
   const { alarm } = options;
   if ("texts" in detected) {
     checkAlarmFits(alarm, { isTextLog: true }, fileName);
@@ -87,7 +93,13 @@ function draftForContent(file: string, content: LogText, options: DraftOptions):
   const unreached = unreachedAlarmWarning(fitted?.rule, rows.values);
   const readings = summariseRecordings(nodes.map(({ values }) => values));
   return {
-    text: renderNumericScenario(detected, path, readings, { unit, alarm: fitted?.rule }),
+    text: renderNumericScenario(
+      detected,
+      path,
+      readings,
+      { unit, alarm: fitted?.rule },
+      otherSensorLines(detected, others),
+    ),
     isTextLog: false,
     unit,
     sentences: [
@@ -105,11 +117,4 @@ function draftForContent(file: string, content: LogText, options: DraftOptions):
 /** A file's path as a scenario in `folder` names it. */
 export function scenarioPath(folder: string, file: string): string {
   return relative(resolve(folder), resolve(file)).split(sep).join("/");
-}
-
-/** Normalises a unit; `undefined` if scenarios cannot parse it. */
-function usableUnit(unit: string | undefined): string | undefined {
-  if (unit === undefined) return undefined;
-  const short = unit.replace(/^deg(?:rees?)?\.?\s?([CF])$/i, (_, letter: string) => `°${letter.toUpperCase()}`);
-  return parseQuantity("sensor", `1 ${short}`).ok ? short : undefined;
 }

@@ -93,6 +93,10 @@ export function planNode(
     );
   if (built.context.addressed !== undefined)
     throw new InputError("Nodes on real sockets do not support traffic.to. Simulate the scenario, or leave out to.");
+  if (world.joint !== undefined)
+    throw new InputError(
+      "A node on real sockets reads one quantity. Simulate the scenario, or leave out otherSensors.",
+    );
   if (selected.protocol.usesLorawan)
     throw new InputError(
       `${selected.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,

@@ -1,28 +1,31 @@
 /** Tracks samples and alarm detection during a run, by the same rules as the final metrics. */
+
+import { isSymbolic } from "../../../../../models/base/symbolic-samples.ts";
 import type { World } from "../../../../../sim/world.ts";
 import {
   type Alarm,
+  alarmViews,
   createEstimateRecord,
   evaluateAlarms,
   findAlarmEvents,
   findOnsets,
 } from "../../../../features/explain/page-api.ts";
+import type { BuiltWorld } from "../../../../run/plan/built-world.ts";
 import type { EstimateRecord } from "../../../../run/recorders/estimate-record.ts";
 import type { BuiltScenario } from "../../../../run/setup/build.ts";
 import type { EventIntervals } from "../../../../run/truth/detection.ts";
-import { GroundTruth } from "../../../../run/truth/ground-truth.ts";
 import type { EVENT_KINDS } from "../messages.ts";
 
 export type EmitEvent = (atUs: number, node: number, what: (typeof EVENT_KINDS)[number], value?: number) => void;
 /** Called once an alarm is known to be detected or missed. */
 export type OnAlarmDecided = (alarm: Alarm) => void;
 
+/** The alarms of one of a node's quantities. */
 interface TrackedNode {
   readonly node: number;
-  readonly truth: GroundTruth;
+  readonly view: BuiltWorld;
   readonly events: EventIntervals;
-  /** Numbers of samples, alarm onsets and alarm ends already emitted. */
-  samples: number;
+  /** Numbers of alarm onsets and alarm ends already emitted. */
   onsetCount: number;
   endCount: number;
   /** Indices of undecided alarms. */
@@ -34,19 +37,20 @@ export class AlarmTracker {
   readonly observer: EstimateRecord;
   readonly #built: BuiltScenario;
   readonly #nodes: readonly TrackedNode[];
+  /** By node, the number of samples already emitted. */
+  readonly #sampleCounts: number[];
 
   constructor(built: BuiltScenario) {
-    const { world, audience } = built;
+    const { world } = built;
     this.#built = built;
     this.observer = createEstimateRecord(built);
-    this.#nodes = world.nodes.flatMap(({ sensor, bootUs }, node): readonly TrackedNode[] => {
-      if (sensor === undefined) return [];
-      const truth = new GroundTruth(world.nodes[node], world.durationUs, audience.samplePeriodUs);
-      const events = findAlarmEvents(built, node);
-      return [
-        { node, truth, events, samples: sensor.countBefore(bootUs), onsetCount: 0, endCount: 0, open: new Set() },
-      ];
-    });
+    this.#sampleCounts = world.nodes.map(({ sensor, bootUs }) => sensor?.countBefore(bootUs) ?? 0);
+    const views = alarmViews(built);
+    this.#nodes = world.nodes.flatMap(({ sensor }, node) =>
+      (sensor === undefined ? [] : views).map((view): TrackedNode => {
+        return { node, view, events: findAlarmEvents(view, node), onsetCount: 0, endCount: 0, open: new Set() };
+      }),
+    );
   }
 
   /** Onset of the first alarm after the warm-up; Infinity if there is none. */
@@ -60,34 +64,33 @@ export class AlarmTracker {
 
   /** All alarms in the ground truth, with every report of an incident. */
   get alarms(): readonly Pick<Alarm, "node" | "beginUs">[] {
-    return this.#nodes.flatMap(({ node, events }) => findOnsets(this.#built, node, events).flat());
+    return this.#nodes.flatMap(({ node, view, events }) => findOnsets(view, node, events).flat());
   }
 
   /** Emits the events since the last call. */
   update(world: World, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
     const { nowUs } = world.kernel;
     for (const tracked of this.#nodes) {
-      this.#emitSamples(tracked, Math.min(nowUs, world.diedUs[tracked.node]), emit);
+      this.#emitSamples(tracked.node, Math.min(nowUs, world.diedUs[tracked.node]), emit);
       this.#emitAlarms(tracked, nowUs, emit);
       if (tracked.open.size > 0) this.#emitOutcomes(tracked, nowUs, emit, onDecided);
     }
   }
 
-  #emitSamples(tracked: TrackedNode, untilUs: number, emit: EmitEvent): void {
-    const sensor = this.#built.world.nodes[tracked.node].sensor!;
-    const end = Math.max(tracked.samples, sensor.countBefore(untilUs));
-    const values = this.#valuesOf(tracked, tracked.samples, end);
-    values.forEach((value, i) => {
-      emit(sensor.timeUs(tracked.samples + i), tracked.node, "sampled", value);
-    });
-    tracked.samples = end;
+  #emitSamples(node: number, untilUs: number, emit: EmitEvent): void {
+    const sensor = this.#built.world.nodes[node].sensor!;
+    const from = this.#sampleCounts[node];
+    const end = Math.max(from, sensor.countBefore(untilUs));
+    for (const [i, value] of this.#valuesOf(node, from, end).entries())
+      emit(sensor.timeUs(from + i), node, "sampled", value);
+    this.#sampleCounts[node] = end;
   }
 
   /** NaN for texts and multi-quantity samples. */
-  #valuesOf({ node, truth }: TrackedNode, from: number, to: number): Float64Array {
+  #valuesOf(node: number, from: number, to: number): Float64Array {
     const values = new Float64Array(to - from).fill(Number.NaN);
     const sensor = this.#built.world.nodes[node].sensor!;
-    if (!truth.isOfSubjects) sensor.read(from, to, values, new Uint8Array(to - from));
+    if (!isSymbolic(sensor)) sensor.read(from, to, values, new Uint8Array(to - from));
     return values;
   }
 
@@ -97,7 +100,9 @@ export class AlarmTracker {
     for (; startUs[tracked.onsetCount] < nowUs; tracked.onsetCount++) {
       const beganUs = startUs[tracked.onsetCount];
       const first = this.#built.world.nodes[node].sensor!.countBefore(beganUs);
-      emit(beganUs, node, "alarm begins", this.#valuesOf(tracked, first, first + 1)[0]);
+      // The page shows the readings of the first sensor.
+      const value = tracked.view === this.#built ? this.#valuesOf(node, first, first + 1)[0] : Number.NaN;
+      emit(beganUs, node, "alarm begins", value);
       tracked.open.add(tracked.onsetCount);
     }
     // A node shows one alarm at a time, but its incidents may overlap.
@@ -107,9 +112,14 @@ export class AlarmTracker {
   }
 
   /** Emits "heard" or "missed" for alarms whose outcome is now certain. */
-  #emitOutcomes({ node, events, open }: TrackedNode, nowUs: number, emit: EmitEvent, onDecided?: OnAlarmDecided): void {
+  #emitOutcomes(
+    { node, view, events, open }: TrackedNode,
+    nowUs: number,
+    emit: EmitEvent,
+    onDecided?: OnAlarmDecided,
+  ): void {
     const { world, audience } = this.#built;
-    const alarms = evaluateAlarms(this.#built, this.observer, node, events, nowUs);
+    const alarms = evaluateAlarms(view, this.observer, node, events, nowUs);
     for (const event of open) {
       const alarm = alarms[event];
       const isDetected = alarm.heardUs < Infinity;

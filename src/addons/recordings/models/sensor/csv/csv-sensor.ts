@@ -13,6 +13,7 @@ import { readWindows } from "../../recording/windows-file.ts";
 import { formatParameters } from "../../table/format.ts";
 import { readCsvLog, type SummarisedLog, tallyRows } from "./csv-log.ts";
 import { headingUnitWarnings } from "./csv-warnings.ts";
+import { onClockOf } from "./further-column.ts";
 import { partsParameter } from "./log-excerpts.ts";
 import { logSensor } from "./log-sensor.ts";
 
@@ -133,7 +134,11 @@ export const csv = defineModel({
     const { file, timestamp, value, node, speedup, parts, format, farReadings, windows, truth } = settings;
     const fileName = baseName(file);
     const pieces = context.long?.(file) ?? [context.text(file)];
-    const { rows, recordings, far } = readCsvLog(pieces, fileName, { timestamp, value, node }, format, farReadings);
+    const own = readCsvLog(pieces, fileName, { timestamp, value, node }, format, farReadings);
+    const { far } = own;
+    const first = (context.first as CsvSensor | undefined)?.log;
+    const rows = first ? { ...own.rows, nodeNames: first.rows.nodeNames } : own.rows;
+    const recordings = first ? onClockOf(first, own, value) : own.recordings;
     const { originUs, periodUs } = recordings;
     const readListed = (path: string) => {
       const notes: string[] = [];
@@ -156,6 +161,8 @@ export const csv = defineModel({
     });
     return {
       ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, eventLimits, noun: "reading" }),
+      // The first column's warnings describe the log's times.
+      ...(first && { diagnostics: [] }),
       ...(far && farReadings !== "faults" && { farReadingsQuestion: far.question }),
       log: { rows: tallyRows(rows), recordings },
       statesUnit: value.split(" + ").some(unitInName),

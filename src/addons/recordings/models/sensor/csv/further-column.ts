@@ -1,0 +1,39 @@
+/** Puts a further column of a log on the clock of the first, so that a node reads both at the same times. */
+
+import { SettingError } from "../../../../../../models/base/setting-error.ts";
+import { quoted } from "../../../../../../models/data/table/name-text.ts";
+import type { Recording, Recordings } from "../../recording/recording.ts";
+import type { SummarisedLog } from "./csv-log.ts";
+
+/**
+ * The first column's recordings, with the other's values. A row without one holds the latest, or else the earliest.
+ * @throws SettingError if a node has no reading in that column
+ */
+export function onClockOf(first: SummarisedLog, own: SummarisedLog, column: string): Recordings {
+  const { nodeNames } = first.rows;
+  const shiftUs = own.recordings.originUs - first.recordings.originUs;
+  const nodes = first.recordings.nodes.map((clock, node) => {
+    const recording = own.recordings.nodes[own.rows.nodeNames?.indexOf(nodeNames?.[node] ?? "") ?? 0];
+    if (recording !== undefined) return { ...clock, values: holdValues(clock, recording, shiftUs) };
+    throw new SettingError({
+      path: "value",
+      found: `no reading of ${nodeNames ? `node ${quoted(nodeNames[node])}` : "the log's one node"} in ${quoted(column)}`,
+      expected: "a column with readings of every node",
+      hint: "Remove that node's rows, or this sensor.",
+    });
+  });
+  return { ...first.recordings, nodes };
+}
+
+/** Times are repaired for each column alone, so a row that has both readings is found by its line. */
+function holdValues(clock: Recording, own: Recording, shiftUs: number): Float64Array {
+  const rowByLine = new Int32Array(1 + own.lines.reduce((last, line) => Math.max(last, line), 0)).fill(-1);
+  for (const [row, line] of own.lines.entries()) rowByLine[line] = row;
+  let latest = 0;
+  return clock.timesUs.map((atUs, row) => {
+    const inSameLine = rowByLine[clock.lines[row]] ?? -1;
+    if (inSameLine >= 0) latest = inSameLine;
+    else while (own.timesUs[latest + 1] + shiftUs <= atUs) latest++;
+    return own.values[latest];
+  });
+}

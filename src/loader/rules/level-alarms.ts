@@ -1,0 +1,45 @@
+/** Lists a site's alarms on a level, each with the readings that it watches. */
+
+import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
+import type { ReadingSummary } from "../../../models/sensor/reading-summary.ts";
+import { levelLimitsOf } from "../../scenario/alarms.ts";
+import type { SettingPath } from "../../scenario/value-error.ts";
+import type { Site } from "../site.ts";
+
+export interface LevelAlarm {
+  readonly path: SettingPath;
+  readonly limits: LevelLimits;
+  readonly summaries: readonly ReadingSummary[];
+  readonly unit: string | undefined;
+}
+
+export function levelAlarms(site: Site): LevelAlarm[] {
+  const { audience } = site.settings;
+  const ofFirst = { unit: site.unit, sensors: site.facts };
+  const owners = [
+    { ...ofFirst, path: ["audience"], alarm: audience.alarm, node: undefined },
+    ...(audience.perNode ?? []).map(({ alarm, node }, i) => ({
+      ...ofFirst,
+      path: ["audience", "perNode", i],
+      alarm,
+      node,
+    })),
+    ...site.otherSensors.map(({ path, settings: { alarm, unit }, facts }) => ({
+      unit,
+      sensors: [facts],
+      path,
+      alarm,
+      node: undefined,
+    })),
+  ];
+  return owners.flatMap(({ path, alarm, node, sensors, unit }) => {
+    const limits = levelLimitsOf(alarm);
+    if (limits === undefined) return [];
+    return {
+      path: [...path, "alarm"],
+      limits,
+      summaries: sensors.flatMap((sensor) => sensor.summarise?.(node) ?? []),
+      unit,
+    };
+  });
+}

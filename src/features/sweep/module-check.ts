@@ -70,7 +70,7 @@ export class ModuleCheck {
     const stored = unchecked.length > 0 ? this.#runs.findOldest(store, job.arms[0].key) : undefined;
     if (stored !== undefined) {
       const names = [...new Set(unchecked.map(({ name }) => name))];
-      const outcome = simulateArm({ ...job, seed: stored.seed }, kind, options);
+      const outcome = simulateArm({ ...job, seed: stored.seed, repeatsStoredRun: true }, kind, options);
       const check = outcome.then((repeated) => this.#discardIfStale(store, stored, repeated, names, options));
       for (const use of unchecked) this.#checks.set(keyOf(use), check);
     }

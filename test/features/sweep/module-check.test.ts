@@ -1,8 +1,9 @@
 /** A sweep reuses no stored run that its modules would not repeat. Here they read their data by a path, which no cache key covers. */
-import { cpSync, rmSync } from "node:fs";
+import { cpSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { calledIn } from "../../cli/call.ts";
+import { resonance } from "../../cli/launch.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
 import { sweepHere } from "../../support/threads-here.ts";
 
@@ -73,6 +74,29 @@ it("a change that shows only in a metric discards that protocol's runs, and no o
   setData(0.1, 2);
   const continued = await sweep("protocol", "protocol", 2);
   expect(continued).toEqual({ results: (await sweep("protocol", "protocol-fresh", 2)).results, discarded: [2] });
+});
+
+it("a finished sweep simulates one run for each setting of a module", async () => {
+  write(
+    "tallied.ts",
+    `import { appendFileSync } from "node:fs";
+    import { defineProtocol } from "resonance-sim/protocol";
+    export default defineProtocol({ summary: "Adds a mark to a file for each simulation.",
+      parameters: { level: { type: "number", doc: "It has no effect.", default: 1 } },
+      node(host) {
+        if (host.name === "node-1") appendFileSync(import.meta.dirname + "/tally.txt", "|");
+        return {};
+      } });`,
+  );
+  write(
+    "tallied.yaml",
+    `${SITE}sensor: { kind: vibration }\nprotocols: { tallied: ./tallied.ts }\nsweep: { protocols.tallied.level: [1, 2, 3] }\n`,
+  );
+  await sweep("tallied", "tallied", 2);
+  const tally = write("tally.txt", "");
+  // This test's own thread has checked the module already.
+  expect(resonance(["sweep", "tallied.yaml", "--seeds", "2", "--out", "tallied"], { cwd: folder }).code).toBe(0);
+  expect(readFileSync(tally, "utf8")).toBe("|||");
 });
 
 it("a module that fails now stops the sweep, and its stored runs stay", async () => {

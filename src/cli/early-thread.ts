@@ -3,7 +3,7 @@
  * message.
  */
 import type { Worker } from "node:worker_threads";
-import { prestartThread, SWEEP_WORKER, startThread } from "../platform/node/thread.ts";
+import { prestartThreads, SWEEP_WORKER, startThread } from "../platform/node/thread.ts";
 
 /** Workers that do a command's whole job. */
 export type Program = "run" | "rerun" | "page";
@@ -25,12 +25,14 @@ const PROGRAMS: { readonly [command: string]: Program | "sweep" } = {
 /** Starts the thread that a command line will need first. */
 export function beginThreadFor([command = "", ...rest]: readonly string[]): void {
   const program = Object.hasOwn(PROGRAMS, command) ? PROGRAMS[command] : undefined;
-  if (program !== undefined && rest.length > 0 && !rest.includes("--help")) prestartThread(workerUrl(program));
+  // A thread inherits the settings of a watch only if it starts after them.
+  const mustWait = rest.some((word) => /^--(help|watch)\b/.test(word));
+  if (program !== undefined && rest.length > 0 && !mustWait) prestartThreads(workerUrl(program), 1);
 }
 
-/** Starts another sweep thread. */
+/** Starts a second sweep thread. */
 export function beginSweepThread(): void {
-  prestartThread(SWEEP_WORKER);
+  prestartThreads(SWEEP_WORKER, 2);
 }
 
 /** A worker ready for its job: one started early, or a new one. */

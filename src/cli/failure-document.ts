@@ -1,12 +1,12 @@
-/** With `--json`, a command that ends without its document prints one that names the failure. */
+/** Prints a command's failure. With `--json`, a command that ends without its document also prints one that names the failure. */
 import * as Cause from "effect/Cause";
 import * as Effect from "effect/Effect";
 import { resultStream } from "../platform/node/stdout.ts";
 import { EXIT_INTERRUPTED, type Failure, type FailureCode, toFailure } from "./failure.ts";
-import { print } from "./terminal.ts";
+import { print, printToStderr } from "./terminal.ts";
 
 /** Reads the words as the parser does, since it returns no flags for bad usage. */
-function wantsJson(words: readonly string[]): boolean {
+export function wantsJson(words: readonly string[]): boolean {
   const flags = words.includes("--") ? words.slice(0, words.indexOf("--")) : words;
   const at = flags.findLastIndex((word) => /^--json(=|$)/.test(word));
   return at >= 0 && !/^(false|no|off|0|n)$/.test(flags[at].split("=")[1] ?? flags[at + 1] ?? "");
@@ -17,9 +17,20 @@ function failureDocument(code: FailureCode, message: string, exitCode: number): 
   return `${JSON.stringify({ error: { code, message, exitCode } })}\n`;
 }
 
-/** Runs a command, and prints its failure as JSON if the words ask for JSON and it has printed nothing. */
-export function withFailureDocument<R>(command: Effect.Effect<void, Failure, R>, words: readonly string[]) {
-  if (!wantsJson(words)) return command;
+/** Runs a command, and prints its failure. */
+export function reportFailure<R>(command: Effect.Effect<void, unknown, R>, isJson: boolean) {
+  const reported = command.pipe(
+    Effect.catchCause((cause) =>
+      Cause.hasInterruptsOnly(cause) ? Effect.interrupt : Effect.fail(toFailure(Cause.squash(cause))),
+    ),
+    // The presenter has already printed a usage error.
+    Effect.tapError(({ code, sentences }) => (code === "usage" ? Effect.void : printToStderr(...sentences))),
+  );
+  return isJson ? withFailureDocument(reported) : reported;
+}
+
+/** Prints a command's failure as JSON, if it has printed nothing. */
+function withFailureDocument<R>(command: Effect.Effect<void, Failure, R>) {
   return Effect.suspend(() => {
     const { writes } = resultStream;
     return Effect.onError(command, (cause) => {

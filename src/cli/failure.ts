@@ -29,7 +29,7 @@ export class Failure extends Data.TaggedError("Failure")<{
   /** Default: `failed`. */
   readonly code?: FailureCode | undefined;
   readonly sentences: readonly string[];
-  readonly exitCode: (typeof EXIT)[keyof typeof EXIT];
+  readonly exitCode: (typeof EXIT)[keyof typeof EXIT] | typeof EXIT_INTERRUPTED;
 }> {
   override readonly [errorExitCode] = this.exitCode;
 }

@@ -38,6 +38,7 @@ import {
 import { canReplaceLines } from "./live-status.ts";
 import { disclosureLines } from "./log-disclosure.ts";
 import { print, printNote, printNotes, printToStderr, terminalStyle } from "./terminal.ts";
+import { repeatIfWatched, stopIfSaved, watch } from "./watch.ts";
 import { inThread } from "./worker-client.ts";
 
 /** Default trace limit: about 100 MB in memory and 5 MB on disk. */
@@ -98,8 +99,21 @@ const changes = { seed, set };
 
 export const run = Command.make(
   "run",
-  { file, cell, only, ...changes, backend, faults, withTrials, workers, ...outputs, ...diagnosticFlags, ...codeFlags },
-  (options) => runScenario(options),
+  {
+    file,
+    cell,
+    only,
+    ...changes,
+    backend,
+    faults,
+    withTrials,
+    workers,
+    watch,
+    ...outputs,
+    ...diagnosticFlags,
+    ...codeFlags,
+  },
+  (options) => repeatIfWatched(options, (saved) => runScenario({ ...options, saved })),
 ).pipe(Command.withDescription("Run a scenario once: every protocol on the same network, data and seed"));
 
 const checkpoint = argument("checkpoint", "A checkpoint.json, or the result folder that holds it");
@@ -128,6 +142,8 @@ interface RunFlagValues
   readonly faults?: boolean;
   readonly withTrials?: boolean;
   readonly workers?: number | undefined;
+  /** With `--watch`, it aborts when a file is saved. */
+  readonly saved?: AbortSignal;
 }
 
 /** The first contradiction among the flags, if any. */
@@ -190,7 +206,7 @@ const runScenario = Effect.fnUntraced(function* (flags: RunFlagValues, resume?: 
     const inside = (folder: string) => join(folder, CAPTURE_FOLDER);
     const capture = selection && { ...selection, folder: inside(flags.out!), staging: inside(staging!.temporary) };
     return Effect.tap(inThread("runScenarioJob", { ...job, capture, folder: staging?.folder }), ({ ignored, notes }) =>
-      printToStderr(...(isCell ? [] : ignored), ...notes),
+      Effect.andThen(stopIfSaved(flags.saved), printToStderr(...(isCell ? [] : ignored), ...notes)),
     );
   };
   const { result, diagnostics } = yield* flags.out === undefined

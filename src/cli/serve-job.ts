@@ -1,5 +1,5 @@
 /** The worker's side of the job protocol: calls a feature's function, and posts its progress and its result. */
-import { once } from "node:events";
+import { on } from "node:events";
 import { parentPort } from "node:worker_threads";
 import type { JobStage, OnStage } from "../features/command-result.ts";
 import { observeBlockingCalls } from "../platform/node/blocking-call.ts";
@@ -44,17 +44,18 @@ export async function doJob(jobs: Jobs, { name, input }: JobMessage, post: (mess
   }
 }
 
-/** Does the job that the parent thread sends. */
+/** Does the jobs that the parent thread sends. */
 export async function serveJob(jobs: Jobs): Promise<void> {
   const port = parentPort!;
   setLoading(false);
-  const [job] = (await once(port, "message")) as [JobMessage];
-  setLoading(true); // the job loads its modules until its first message
   const post = (message: WorkerMessage): void => {
     setLoading(false);
     if (message.kind === "progress") port.postMessage(message);
     else afterPrints(() => port.postMessage(message));
   };
   observeBlockingCalls({ onProgress: (task) => post({ kind: "progress", stage: { name: "preparing", ...task } }) });
-  await doJob(jobs, job, post);
+  for await (const [job] of on(port, "message")) {
+    setLoading(true); // the job loads its modules until its first message
+    await doJob(jobs, job, post);
+  }
 }

@@ -2,6 +2,7 @@
 import type { Worker } from "node:worker_threads";
 import * as Context from "effect/Context";
 import * as Effect from "effect/Effect";
+import { releaseThread } from "../platform/node/thread.ts";
 import { acquireThread, type Program } from "./early-thread.ts";
 import { EXIT, Failure, toFailure, wrongInput } from "./failure.ts";
 import { createProgress } from "./progress.ts";
@@ -9,7 +10,7 @@ import type { WorkerMessage } from "./serve-job.ts";
 import { printToStderr } from "./terminal.ts";
 
 /** The part of `Worker` that commands use. */
-export type Thread = Pick<Worker, "on" | "postMessage" | "terminate"> & Partial<Pick<Worker, "unref">>;
+export type Thread = Pick<Worker, "on" | "off" | "postMessage" | "terminate">;
 
 /** Injectable factory of worker threads. */
 export const Threads = Context.Reference<(program: Program) => Thread>("resonance/Threads", {
@@ -49,19 +50,20 @@ const callJob = Effect.fnUntraced(function* <Result>(program: Program, name: str
   let hasTrained = false;
   let kept = "";
   return yield* Effect.callback<Result, Failure>((resume) => {
-    worker.on("message", (message: WorkerMessage) => {
+    const onError = (error: unknown): void => resume(Effect.fail(toFailure(error)));
+    const onExit = (code: number): void => onError(`the worker exited early (${code})`);
+    const onMessage = (message: WorkerMessage) => {
       hasTrained ||= message.kind === "progress" && message.stage.name === "trained";
       if (message.kind === "progress" && message.stage.name === "preparing")
         kept = " The cache keeps any finished vectors.";
       if (message.kind === "progress") return progress.show(message.stage);
-      worker.unref?.(); // timers in user code must not delay the exit
+      void releaseThread(worker.off("message", onMessage).off("error", onError).off("exit", onExit));
       if (message.kind === "done") return resume(Effect.succeed(message.result as Result));
       const { kind, code, sentences } = message;
       if (kind === "rejected") return resume(Effect.fail(wrongInput(...sentences)));
       resume(Effect.fail(new Failure({ code, sentences, exitCode: EXIT.wrongResult })));
-    });
-    worker.on("error", (error) => resume(Effect.fail(toFailure(error))));
-    worker.on("exit", (code) => resume(Effect.fail(toFailure(`the worker exited early (${code})`))));
+    };
+    worker.on("message", onMessage).on("error", onError).on("exit", onExit);
     worker.postMessage({ name, input });
     return Effect.promise(() => worker.terminate());
   }).pipe(

@@ -9,7 +9,7 @@ import { text } from "node:stream/consumers";
 import { stripVTControlCharacters } from "node:util";
 import * as Effect from "effect/Effect";
 import { afterAll, describe, expect, it } from "vitest";
-import { withFailureDocument } from "../../src/cli/failure-document.ts";
+import { reportFailure } from "../../src/cli/failure-document.ts";
 import { called, outcomeOf } from "./call.ts";
 import { listedCommands } from "./help.ts";
 import { launcher, resonance } from "./launch.ts";
@@ -71,7 +71,7 @@ describe("a failure with --json prints one document", () => {
   });
 
   it("for an internal error", async () => {
-    const command = Effect.ignoreCause(withFailureDocument(Effect.die(new TypeError("planned")), ["run", "--json"]));
+    const command = Effect.ignoreCause(reportFailure(Effect.die(new TypeError("planned")), true));
     expect(JSON.parse((await outcomeOf(command)).stdout).error).toMatchObject({ code: "internal", exitCode: 70 });
   });
 

@@ -3,7 +3,7 @@ import type { Worker } from "node:worker_threads";
 import { MS_PER_S } from "../../../models/base/units.ts";
 import { InputError } from "../../run/input-error.ts";
 import { failedJob, failuresOf, type JobProgress, type JobResult, type SweepJob } from "../../study/job.ts";
-import { SWEEP_WORKER, startThread } from "./thread.ts";
+import { GentleAbort, releaseThread, SWEEP_WORKER, startThread } from "./thread.ts";
 import { allocationError, threadDeathError } from "./thread-death.ts";
 import { EndlessLoopError } from "./user-modules/watchdog.ts";
 
@@ -13,7 +13,8 @@ export type PoolThread = Pick<Worker, "on" | "off" | "postMessage" | "terminate"
 export const poolThreads = { begin: (): PoolThread => startThread(SWEEP_WORKER) };
 
 export class ThreadPool {
-  #idle: PoolThread[] = [];
+  /** Each idle thread, with the listener that drops it if it dies, since it would never answer its next job. */
+  readonly #idle = new Map<PoolThread, () => void>();
   readonly #start: () => PoolThread;
 
   /** @param start starts a thread; by default, one for sweeps and protocols */
@@ -54,7 +55,7 @@ export class ThreadPool {
   }
 
   /**
-   * Runs a job in an idle or new thread. Resolves to an error if the thread dies; an abort terminates it.
+   * Runs a job in an idle or new thread. Resolves to an error if the thread dies; an abort terminates it, unless it is a {@link GentleAbort}.
    * @param onProgress receives what the thread posts as `{ progress }` before its answer
    */
   call<Answer, Progress = never>(
@@ -62,19 +63,22 @@ export class ThreadPool {
     signal: AbortSignal,
     onProgress?: (progress: Progress) => void,
   ): Promise<Answer | Error> {
-    const thread = this.#idle.pop() ?? this.#begin();
+    const thread = this.#takeIdle() ?? this.#start();
     return new Promise((resolve) => {
-      const terminate = (): void => void thread.terminate();
+      const isCancelled = (): boolean => signal.aborted && !(signal.reason instanceof GentleAbort);
+      const terminate = (): void => {
+        if (isCancelled()) void thread.terminate();
+      };
       const settle = (answer: Answer | Error): void => {
         thread.off("message", onMessage).off("error", onDeath).off("exit", onDeath);
         signal.removeEventListener("abort", terminate);
         resolve(answer);
       };
       const onMessage = (answer: Answer & { readonly progress?: Progress }): void => {
-        if (signal.aborted) return; // the thread is about to exit
+        if (isCancelled()) return; // the thread is about to exit
         if (answer.progress !== undefined) onProgress?.(answer.progress);
         else {
-          this.#idle.push(thread);
+          this.#addIdle(thread);
           settle(answer);
         }
       };
@@ -85,18 +89,20 @@ export class ThreadPool {
     });
   }
 
-  /** A thread that dies while idle is dropped, since it would never answer its next job. */
-  #begin(): PoolThread {
-    const thread = this.#start();
-    const drop = (): void => {
-      this.#idle = this.#idle.filter((other) => other !== thread);
-    };
-    thread.on("error", drop).on("exit", drop);
+  #addIdle(thread: PoolThread): void {
+    const drop = (): void => void this.#idle.delete(thread);
+    this.#idle.set(thread.on("error", drop).on("exit", drop), drop);
+  }
+
+  /** Takes the thread that became idle last. */
+  #takeIdle(): PoolThread | undefined {
+    const [thread, drop] = [...this.#idle].at(-1) ?? [];
+    if (thread !== undefined) this.#idle.delete(thread.off("error", drop!).off("exit", drop!));
     return thread;
   }
 
-  /** Terminates the idle threads. */
+  /** Releases the idle threads. */
   async end(): Promise<void> {
-    await Promise.all(this.#idle.splice(0).map((thread) => thread.terminate()));
+    await Promise.all(Array.from({ length: this.#idle.size }, () => releaseThread(this.#takeIdle()!)));
   }
 }

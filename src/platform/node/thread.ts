@@ -3,7 +3,7 @@
  * termination waits for that. A thread that runs out of memory, or that user code ends or blocks, emits an error that says so.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { Worker, workerData } from "node:worker_threads";
+import { getEnvironmentData, setEnvironmentData, Worker, workerData } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
 import { threadDeathError } from "./thread-death.ts";
 import { createCallRecord, describeCall, watchThread } from "./user-modules/watchdog.ts";
@@ -24,30 +24,54 @@ const STATE_BYTES = 2 * Int32Array.BYTES_PER_ELEMENT;
 /** Of this thread and of its parent; the main thread has none. */
 const shared = (workerData ?? {}) as { readonly state?: Int32Array; readonly parentState?: Int32Array };
 
-const running = new Set<Worker>();
-/** Prestarted, unclaimed threads by program. */
-const prestarted = new Map<string, Set<Worker>>();
+/** Names the flag of {@link keepThreads}, which threads inherit. */
+const KEEPS_THREADS = "resonance-sim/keeps-threads";
 
-/**
- * Starts a thread before its job is known, so that another core loads its code meanwhile. {@link startThread} claims it. An unclaimed
- * thread does not keep the process alive.
- */
-export function prestartThread(program: URL): void {
-  const worker = spawnThread(program);
-  const waiting = prestarted.get(program.href) ?? new Set();
-  prestarted.set(program.href, waiting.add(worker));
-  worker.unref();
-  // A thread that could not begin is started again when it is needed, and its error is reported then.
-  for (const event of ["error", "exit"]) worker.once(event, () => waiting.delete(worker));
+/** Each running thread, with its program. */
+const running = new Map<Worker, string>();
+/** The threads that {@link startThread} hands out first, in this order. They do not keep the process alive. */
+const unclaimed: Worker[] = [];
+
+/** As the reason of an abort, it lets the running jobs finish, so that their threads and results stay. */
+export class GentleAbort extends Error {}
+
+function listUnclaimed(program: URL): readonly Worker[] {
+  return unclaimed.filter((worker) => running.get(worker) === program.href);
 }
 
-/** Returns a prestarted or new thread. Its program must call {@link setLoading} once loaded. */
+function claim(worker: Worker): void {
+  if (unclaimed.includes(worker)) unclaimed.splice(unclaimed.indexOf(worker), 1);
+}
+
+/** Starts threads before their jobs are known, until `count` are waiting, so that other cores load their code meanwhile. */
+export function prestartThreads(program: URL, count: number): void {
+  for (let waiting = listUnclaimed(program).length; waiting < count; waiting++) {
+    const worker = spawnThread(program);
+    worker.unref();
+    unclaimed.push(worker);
+  }
+}
+
+/** Returns a waiting or new thread. Its program must call {@link setLoading} once loaded. */
 export function startThread(program: URL): Worker {
-  const [worker] = prestarted.get(program.href) ?? [];
-  if (worker === undefined) return spawnThread(program);
-  prestarted.get(program.href)!.delete(worker);
+  const [worker = spawnThread(program)] = listUnclaimed(program);
+  claim(worker);
   worker.ref();
   return worker;
+}
+
+/** From now on, a released thread waits for another job, and so keeps the code that V8 has compiled. */
+export function keepThreads(): void {
+  setEnvironmentData(KEEPS_THREADS, true);
+}
+
+/** Ends or keeps an idle thread, whose user has removed its listeners. */
+export async function releaseThread(thread: Pick<Worker, "terminate">): Promise<void> {
+  const worker = thread as Worker;
+  if (getEnvironmentData(KEEPS_THREADS) && running.has(worker)) {
+    worker.unref();
+    unclaimed.unshift(worker);
+  } else await thread.terminate();
 }
 
 function spawnThread(program: URL): Worker {
@@ -60,7 +84,9 @@ function spawnThread(program: URL): Worker {
   const entry = isInline ? `import(${JSON.stringify(program.href)})` : program;
   const worker = new Worker(entry, { eval: isInline, workerData: { state, parentState, userCall } });
   const end = worker.terminate.bind(worker);
-  running.add(worker);
+  running.set(worker, program.href);
+  // A waiting thread that fails is started again when it is needed, and its error is reported then.
+  for (const event of ["error", "exit"]) worker.on(event, () => claim(worker));
   worker.once("exit", () => {
     running.delete(worker);
     setReady(state, parentState, 1);
@@ -104,5 +130,5 @@ function setReady(state: Int32Array, parentState: Int32Array | undefined, isRead
 
 /** Terminates all threads, so that the process can exit. */
 export async function endThreads(): Promise<void> {
-  await Promise.all([...running].map((worker) => worker.terminate()));
+  await Promise.all(running.keys().map((worker) => worker.terminate()));
 }

@@ -8,7 +8,8 @@ import { isModulePath } from "../../../../sim/protocol/custom/custom-kind.ts";
 import type { ReadFailure } from "../../../loader/input-files.ts";
 import { sha256Hex } from "../../../run/store/sha256.ts";
 import { systemReason } from "../system-reason.ts";
-import { stampFiles } from "../user-modules/load-module.ts";
+import { scanModule, stampFiles } from "../user-modules/load-module.ts";
+import { noteFile } from "../watched-files.ts";
 import type { BundlerReply } from "./bundler.ts";
 import { checkFirmware } from "./firmware/image.ts";
 import type { ProgramBundle } from "./program/bundle-format.ts";
@@ -45,10 +46,12 @@ export function readGuest(absolute: string, kind: GuestKind): GuestCode | ReadFa
   try {
     const path = realpathSync(absolute);
     const known = codes.get(`${kind} ${path}`);
+    for (const file of known?.files ?? []) noteFile(file);
     if (known !== undefined && known.states === stampFiles(known.files)) return known;
     const bytes = readFileSync(path);
     const read = (kind === "program" ? readProgram : readFirmware)(path, bytes);
     if ("reason" in read) return read;
+    for (const file of read.files) noteFile(file);
     const sha256 = sha256Hex(kind === "program" ? read.text : bytes);
     const code = { ...read, sha256, states: stampFiles(read.files) };
     codes.set(`${kind} ${path}`, code);
@@ -67,6 +70,8 @@ function readFirmware(path: string, bytes: Buffer): BundlerReply {
 /** The bundler is asynchronous native code. In a process of its own, it cannot crash a thread that is terminated, and leaves no memory. */
 function readProgram(path: string, bytes: Buffer): BundlerReply {
   if (parseStoredProgram(`${bytes}`) !== undefined) return { text: `${bytes}`, files: [path] };
+  // The bundler lists no files if it fails, but the scan notes those that an edit could mend.
+  scanModule(path);
   // Like this file, it is TypeScript in a clone and JavaScript in a bundle.
   const bundler = join(import.meta.dirname, `bundler${extname(import.meta.filename)}`);
   const ended = spawnSync(process.execPath, [bundler, path], { encoding: "utf8", maxBuffer: BUNDLE_BYTES_MAX });

@@ -8,6 +8,7 @@ import { renamePath } from "../fs-helpers.ts";
 import { systemReason } from "../system-reason.ts";
 import { hashFile } from "../text-file.ts";
 import { tryRead } from "../try-read.ts";
+import { noteFile } from "../watched-files.ts";
 import { type FileHashes, judgeFile, readLedger, type Writer, writeLedger } from "./ledger.ts";
 import {
   copyIntoPlace,
@@ -157,8 +158,10 @@ function replaceOwnFiles(staging: Staging, options: OutputOptions): void {
     unverified.includes(path) ? [hashFile(join(folder, path))] : (ledger[path] ?? []);
   const both = paths.map((path) => [path, [...new Set([...earlier(path), ...hashes[path]])]]);
   writeLedger(folder, writer, { ...ledger, ...Object.fromEntries(both) });
-  for (const path of paths.toSorted((a, b) => +(a === last) - +(b === last)))
+  for (const path of paths.toSorted((a, b) => +(a === last) - +(b === last))) {
     (copied.has(path) ? copyIntoPlace : moveIntoPlace)(join(temporary, path), join(folder, path));
+    noteFile(join(folder, path), "written");
+  }
   // Another process may have added its files meanwhile.
   const present = Object.entries(readLedger(folder, writer) ?? {}).filter(([path]) => existsSync(join(folder, path)));
   writeLedger(folder, writer, { ...Object.fromEntries(present), ...hashes });

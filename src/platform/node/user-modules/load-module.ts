@@ -13,6 +13,7 @@ import { ANY_DEFINITION } from "../../../scenario/custom-modules.ts";
 import type { InvalidValue } from "../../../scenario/value-error.ts";
 import { displayPath } from "../display-path.ts";
 import { systemReason } from "../system-reason.ts";
+import { noteFile } from "../watched-files.ts";
 import { compileTypeScript } from "./compile-typescript.ts";
 import { loadedUserFiles, locateUserError, MISSING_FILE_HINT, type SourceLocation } from "./error-location.ts";
 import { callbackLimitS, watchCall, watchMethods } from "./watchdog.ts";
@@ -57,6 +58,7 @@ export function scanModule(path: string): ModuleCode {
   let unsteady: string | undefined;
   const visit = (file: string): void => {
     if (files.has(file)) return;
+    noteFile(file);
     const bytes = readFileSync(file);
     files.set(file, bytes);
     hash.update(`${bytes.length}\n`).update(bytes);
@@ -165,6 +167,7 @@ export function codeOf(absolute: string): ModuleCode {
 export function loadModule(absolute: string): CustomKindEntry | InvalidValue {
   let path: string;
   let code: ModuleCode;
+  noteFile(absolute, "loaded");
   try {
     path = realpathSync(absolute);
     code = codeOf(path);

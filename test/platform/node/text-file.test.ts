@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, vi } from "vitest";
 import { decodeUpload } from "../../../src/addons/browser/page/input-bytes.ts";
 import { decodeText } from "../../../src/platform/node/file-text.ts";
 import { chunkedFileText, hashFile } from "../../../src/platform/node/text-file.ts";
@@ -20,6 +20,13 @@ const ENCODINGS: { readonly [name: string]: (text: string) => Buffer } = {
 };
 
 describe("a file that is read in chunks", () => {
+  it("gets no buffer larger than itself, since every output is hashed", () => {
+    const path = temporary.write("short.txt", "short");
+    using allocations = vi.spyOn(Buffer, "allocUnsafe");
+    hashFile(path);
+    expect(Math.max(...allocations.mock.calls.map(([size]) => size))).toBe(5);
+  });
+
   it("has the same text and hash as one read at once or by the page, for any chunk size", () => {
     const content = fc
       .string({ unit: "grapheme", minLength: 1, maxLength: 60 })

@@ -52,6 +52,7 @@ const watchRounds = Effect.fnUntraced(function* <R>(round: Round<R>, isJson: boo
   keepThreads();
   // Node cannot unload a module, which may keep state or data from any file. So a process serves only one round with modules.
   while (!files.hasLoadedModule) yield* runUntilSaved(round, files, isJson);
+  files[Symbol.dispose]();
   yield* Effect.promise(endThreads);
   let exitCode = EXIT_REPLACE;
   while (exitCode === EXIT_REPLACE && !isSuccessor) exitCode = yield* runSuccessor;

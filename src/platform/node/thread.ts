@@ -3,6 +3,7 @@
  * termination waits for that. A thread that runs out of memory, or that user code ends or blocks, emits an error that says so.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
 import { getEnvironmentData, setEnvironmentData, Worker, workerData } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
 import { threadDeathError } from "./thread-death.ts";
@@ -63,6 +64,8 @@ export function startThread(program: URL): Worker {
 /** From now on, a released thread waits for another job, and so keeps the code that V8 has compiled. */
 export function keepThreads(): void {
   setEnvironmentData(KEEPS_THREADS, true);
+  // After 8 idle seconds V8 would shrink its heaps, and drop the hidden classes of the finished runs with all code optimised for them.
+  setFlagsFromString("--memory-reducer-gc-count=0 --retain-maps-for-n-gc=20");
 }
 
 /** Ends or keeps an idle thread, whose user has removed its listeners. */

@@ -98,6 +98,11 @@ export class FileWatch {
     } while (this.#findChanged() !== undefined);
   }
 
+  [Symbol.dispose](): void {
+    setEnvironmentData(CHANNEL, false);
+    this.#channel.close();
+  }
+
   #findChanged(): string | undefined {
     return this.#states.keys().find((path) => this.#states.get(path) !== stateOf(path));
   }

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
+import { GentleAbort } from "../../../src/platform/node/thread.ts";
 import { poolThreads, ThreadPool } from "../../../src/platform/node/thread-pool.ts";
 import { failedJob } from "../../../src/study/job.ts";
 import { threadHere } from "../../support/threads-here.ts";
@@ -43,6 +44,18 @@ it("terminates the thread of an aborted job, without a failure", async () => {
   expect(await aborted).toBeUndefined();
   expect(await run(pool, "answer")).toHaveLength(1);
   expect(terminated()).toEqual([true, false]);
+});
+
+it("lets a job finish after a gentle abort, and leaves no listener on its thread", async () => {
+  const terminated = fakeThreads();
+  const pool = new ThreadPool();
+  const control = new AbortController();
+  const aborted = run(pool, "answer", control);
+  control.abort(new GentleAbort());
+  expect(await aborted).toHaveLength(1);
+  expect(terminated()).toEqual([false]);
+  await pool.end();
+  expect(vi.mocked(poolThreads.begin).mock.results[0].value.eventNames()).toEqual([]);
 });
 
 it("does not reuse a thread that has died while idle", async () => {

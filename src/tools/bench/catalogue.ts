@@ -25,4 +25,5 @@ export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
   tuning: { summary: "the search of tune against the best known settings", runsFromSource: true },
   vframe: { summary: "encoding and decoding of V-Frames" },
   "vframe-soak": { summary: "decodes damaged V-Frames" },
+  watch: { summary: "rounds of --watch against cold commands, and their memory", runsFromSource: true },
 };

@@ -49,9 +49,14 @@ const notesOf = (stderr: string) =>
 
 /**
  * The law: after each edit, a round prints and stores what a new command does, in a second folder with the same history.
- * @returns the document of each round
+ * @param inWatch gives the edit of the watched folder, which only the negative control changes
  */
-async function expectRoundsLikeColdCommands(name: string, command: string, [files, ...edits]: object[]) {
+async function expectRoundsLikeColdCommands(
+  name: string,
+  command: string,
+  [files, ...edits]: object[],
+  inWatch = (edit) => edit,
+) {
   const [warm, cold] = [project(`${name}-warm`, files), project(`${name}-cold`, files)];
   const words = [command, "site.yaml", "--out", "out", "--workers", "1", "--json"];
   const outcome = async (folder: string, { stdout, stderr }) => ({
@@ -62,7 +67,8 @@ async function expectRoundsLikeColdCommands(name: string, command: string, [file
   await using watch = warm.watch(...words);
   const rounds = [];
   for (const edit of [{}, ...edits]) {
-    for (const { save } of [warm, cold]) save(edit);
+    warm.save(inWatch(edit));
+    cold.save(edit);
     const round = await outcome(warm.folder, await watch.until());
     expect(round, JSON.stringify(edit)).toEqual(await outcome(cold.folder, resonance(words, { cwd: cold.folder })));
     // Otherwise, a round that repeated the one before would pass.
@@ -103,6 +109,12 @@ describe.each(["run", "sweep"])("each round of %s equals a cold command", { time
     ]);
     expect(refused).toEqual([false, true, false, false]);
   });
+});
+
+it("a round with an earlier log differs from a cold command (negative control)", { timeout: TIMEOUT_MS }, async () => {
+  const withStaleLog = (edit) => ("log.csv" in edit ? { ...edit, "log.csv": log(1) } : edit);
+  const edit = { "site.yaml": site(4), "log.csv": log(3) };
+  await expect(expectRoundsLikeColdCommands("stale", "run", [SITE, edit], withStaleLog)).rejects.toThrow("log.csv");
 });
 
 describe("a watch", { timeout: TIMEOUT_MS }, () => {

@@ -179,12 +179,12 @@ describe("laws", () => {
       const { ledger, routes } = (up.mock.contexts[0] as TschLinkLayer).parts;
       const node = routes.nextHopToGateway(0) === undefined ? 0 : 1;
       const timeUs = (state: keyof typeof POWER_STATE) => ledger.residency(node, POWER_STATE[state], 120 * S);
-      const bookedUs = timeUs("listen") + timeUs("transmit") + (timeUs("sample") * 2200) / 70_000;
+      const bookedUs = timeUs("listen") + timeUs("transmit") + (timeUs("sample") * 2450) / 70_000;
       const slots = inSlots(frames);
-      // The gateway only sends beacons and ACKs; for another's frame it listens from 1,100 µs before.
+      // The gateway only sends beacons and ACKs; for another's frame it listens from 250 + 1,100 µs before.
       const receptions = slots.filter(({ frame }) => frame.senderAddress !== routes.addressOf(node)).length;
       const emptyCells = timeUs("sleep") / 70_000 - new Set(slots.map(({ asn }) => asn)).size;
-      const countedUs = 2200 * emptyCells + 1100 * receptions + frames.reduce((us, one) => us + one.airtimeUs, 0);
+      const countedUs = 2450 * emptyCells + 1350 * receptions + frames.reduce((us, one) => us + one.airtimeUs, 0);
       return Math.abs(bookedUs / countedUs - 1) < 0.02;
     },
     "used cells are also charged as empty",

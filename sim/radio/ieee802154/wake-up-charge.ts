@@ -9,7 +9,13 @@ const CCAS_PER_CHECK = 2;
 /** CPU time of a TSCH slot in which the radio stays off, measured on a CC2538 (G. Daneels et al., Sensors 18(2), 2018: SleepStart). */
 export const UNUSED_CELL_US = 57;
 
-/** Receiver on-time of an idle channel check. */
+/**
+ * A TSCH receiver is turned on this long before each window (Contiki-NG: RADIO_DELAY_BEFORE_RX in nrf52840-def.h and cc2538-def.h). That
+ * time is reserved for its start, so it adds no tolerance for drift.
+ */
+export const EARLY_START_US = 250;
+
+/** Receiver on-time of an idle channel check. ContikiMAC assesses the channel as soon as the radio is ready, so it has no early start. */
 export function checkOnUs(board: Board): number {
   const { rampUpUs, assessmentUs } = boardRadio(board, "ieee802154");
   return CCAS_PER_CHECK * (rampUpUs + assessmentUs);
@@ -24,9 +30,12 @@ export function checkC(board: Board, pauseUs: number, receiverOnUs: number = che
   return (crystalUs * (crystalA - sleepA) + receiverOnUs * (receiveA - sleepA) + workUs * (cpuA - sleepA)) / US_PER_S;
 }
 
-/** Charge of an empty TSCH cell, above sleep. We have no measurement of its CPU time, so it takes that of a channel check. */
+/**
+ * Charge of an empty TSCH cell, above sleep. The radio ramps up during its early start. We have no measurement of the cell's CPU time, so
+ * it takes that of a channel check.
+ */
 export function emptyCellC(board: Board, windowUs: number): number {
-  return checkC(board, 0, boardRadio(board, "ieee802154").rampUpUs + windowUs);
+  return checkC(board, 0, Math.max(EARLY_START_US, boardRadio(board, "ieee802154").rampUpUs) + windowUs);
 }
 
 /** Charge of an empty CSL window, above sleep. It takes a frame's CPU time, which is fitted to Nordic's measurement of such a window. */

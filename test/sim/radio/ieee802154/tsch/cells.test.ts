@@ -27,12 +27,39 @@ describe("an idle wake-up", () => {
 
   it.each([
     [7.4, "kind: lpl, interval: 1010 ms"],
-    [19.5, TSCH],
-    [11.7, `${TSCH}, receiveWindow: 1 ms`],
+    // The receiver's 6.53 mA for the window and 250 µs before it, and 4.9 µC for the crystal and the processor.
+    [20.9, TSCH],
+    [13.1, `${TSCH}, receiveWindow: 1 ms`],
   ])("costs %f µC with %s", (chargeUc, mode) => {
     const set = [`radio.listening={ ${mode} }`, "traffic.every=30 min", "duration=70 min", "warmup=10 min"];
     const eachUc = (1e6 * simulate(...set).energyByStateJ.idleListening) / 3 / (3600 / 1.01);
     expect(Math.abs(eachUc / chargeUc - 1)).toBeLessThan(0.02);
+  });
+});
+
+describe("the receiver's early start", () => {
+  /** The listening of a node and its gateway for each acknowledged frame, less the airtime of both. */
+  function listeningUs() {
+    const [busy, quiet] = ["1 s", "1 d"].map((every) => {
+      const set = [`traffic.every=${every}`, "radio.listening.beaconInterval=1 d", "radio.listening.keepAlive=1 h"];
+      const { world: spec, protocols } = build(scenarioOf(SCENARIO, [...set, "nodes.clockDrift=0 ppm"]), () => "");
+      const world = new World(spec, protocols[0].protocol, []);
+      world.run();
+      const totalUs = (state) => world.ledger.residency(0, state, 300e6) + world.ledger.residency(1, state, 300e6);
+      return { beyondUs: totalUs(POWER_STATE.listen) - totalUs(POWER_STATE.transmit), world };
+    });
+    const frames = busy.world.linkLayer.slots!.cells[1].usedSlots.reduce((sum, count) => sum + count);
+    return (busy.beyondUs - quiet.beyondUs) / frames;
+  }
+
+  it("is paid before a frame and before its acknowledgement", () => {
+    // Each side has its early start, half its window, and a turnaround of 192 µs before it sends.
+    expect(listeningUs()).toBeCloseTo(250 + 1100 + 192 + (250 + 200 + 192), -1);
+  });
+
+  it("counts towards an idle node's duty cycle", () => {
+    const minimal = "radio.listening={ kind: tsch, receiveWindow: 1 ms, beaconInterval: 1 h, schedule: minimal }";
+    expect(simulate(minimal, "traffic.every=1 d").radioDutyCycle / (1250 / 70_000)).toBeCloseTo(1, 1.7);
   });
 });
 
@@ -67,7 +94,7 @@ describe("the root rule", () => {
     const world = new World(spec, protocols[0].protocol, []);
     world.run();
     spec.nodes.forEach(({ isGateway, bootUs }, node) => {
-      const cells = world.stateChargeC(node, POWER_STATE.sample, spec.durationUs) / 19.5e-6;
+      const cells = world.stateChargeC(node, POWER_STATE.sample, spec.durationUs) / 20.9e-6;
       expect(cells / ((spec.durationUs - bootUs) / 10_000)).toBeCloseTo(isGateway ? 1 : 0.091, 2);
     });
   });

@@ -19,7 +19,7 @@ it("misses only the targets that the manual admits", { timeout: 120_000 }, () =>
     "unicast, 40 % loss (silent-drop): receiver's radio time",
   ]);
   const manual = readFileSync(new URL("../../docs/models/validation.md", import.meta.url), "utf8");
-  expect(manual).toContain(`| low-power listening | ${predictions.length} | ${misses.length} |`);
+  expect(manual).toContain(`| emulated low-power listening | ${predictions.length} | ${misses.length} |`);
 });
 
 it.each([

@@ -24,6 +24,8 @@ import { ns3Stack } from "./models/ns3.ts";
 import { packets } from "./models/packets.ts";
 import { phases } from "./models/phases.ts";
 import { polling } from "./models/polling.ts";
+import { cc2538 } from "./models/real-nodes/cc2538.ts";
+import { cc2650 } from "./models/real-nodes/cc2650.ts";
 import { silence } from "./models/silence.ts";
 import { tunedTsch } from "./models/tuned-tsch.ts";
 import { wifi } from "./models/wifi.ts";
@@ -42,6 +44,8 @@ export const publishedModels: readonly PublishedModel[] = [
   contikiMac,
   contikiNg,
   tunedTsch,
+  cc2650,
+  cc2538,
   ns3Stack,
   lora,
   loraMeshes,

@@ -60,7 +60,7 @@ export interface KindSummary {
 
 /** One summary for each kind that has rows, exact ones first. */
 export function summaries(compared: readonly Comparison[]): readonly KindSummary[] {
-  return (["exact", "fitted", "restated", "measured", "calculated"] as const).flatMap((kind) => {
+  return (["exact", "fitted", "restated", "measured", "control", "calculated"] as const).flatMap((kind) => {
     const rows = byError(compared.filter((comparison) => comparison.kind === kind));
     if (rows.length === 0) return [];
     const medianError = medianOf(rows.map(errorSize));

@@ -117,6 +117,7 @@ ${reasonsOf(compared)}
 /** The headings of a model's rows, with the kinds under each. */
 const GROUPS: readonly (readonly [heading: string, kinds: readonly Kind[]])[] = [
   ["Predictions", ["measured"]],
+  ["Controls", ["control"]],
   ["Fitted, or restating an input", ["fitted", "restated"]],
   ["Formulas and calculations", ["exact", "calculated"]],
 ];
@@ -131,7 +132,7 @@ function groupsOf(compared: readonly Comparison[], sources: readonly string[]): 
 
 function rowOf(comparison: Comparison, sources: readonly string[]): Html {
   const { model, row, unit, printed, ours, relativeError, kind, source, isMissed, tags } = comparison;
-  const simulatedWith = [tags.radio, tags.board, tags.protocol].flatMap((tag) => tag ?? []).join(", ");
+  const simulatedWith = [tags.radio, tags.listening, tags.board, tags.protocol].flatMap((tag) => tag ?? []).join(", ");
   const ordinal = String(sources.indexOf(source) + 1);
   const label = unit === "" ? html`${row}` : html`${row} <small>${unit}</small>`;
   const error = isMissed

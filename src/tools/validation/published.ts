@@ -5,19 +5,24 @@
  * should agree. `fitted`: was used to fit the model's constants, so it tests only the model's form. `measured`: comes from a
  * measurement or a more detailed simulation, and was not used for fitting. `calculated`: was worked out by hand, usually by the
  * node's vendor or builder, so agreement only confirms the arithmetic. `restated`: was measured, but our value only reads back a
- * constant or largely repeats a fitted row. Only `measured` rows are predictions.
+ * constant or largely repeats a fitted row. `control`: repeats a prediction with the measured hardware's own figures, to test the
+ * cause of a miss. Only `measured` rows are predictions.
  */
-export type Kind = "exact" | "fitted" | "restated" | "measured" | "calculated";
+export type Kind = "exact" | "fitted" | "restated" | "measured" | "calculated" | "control";
 
 /** What was simulated for a row, by scenario names. A tag is omitted if the row does not depend on it. */
 export interface Tags {
   readonly radio?: string;
   readonly board?: string;
   readonly protocol?: string;
+  /** The MAC mode of the battery-powered nodes, on a radio that has several. */
+  readonly listening?: string;
+  /** The chip that was measured, if no board of the catalogue has it. */
+  readonly chip?: string;
 }
 
 /** A figure that results print, or a whole node's mean `current` or a cluster's `tokenTime`, which are inverse to one. */
-export type Outcome = "lifetime" | "current" | "latency" | "delivery" | "tokenRate" | "tokenTime";
+export type Outcome = "lifetime" | "current" | "latency" | "delivery" | "tokenRate" | "tokenTime" | "dutyCycle";
 
 /** The lifetimes that a result prints for a node, beside the measured one. */
 export interface LifetimeRange {

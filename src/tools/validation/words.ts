@@ -38,6 +38,7 @@ export const KIND_MEANS: { readonly [K in Kind]: string } = {
   fitted: "have set constants of the model, so that they test its form only",
   restated: "were measured, but ours only reads a constant back or mostly repeats a fitted row",
   measured: "were measured, or simulated in more detail, and have set nothing: only these are predictions",
+  control: "repeat a prediction with what was learnt of the measured hardware, to test the cause of a miss",
   calculated: "were reckoned by hand by who sells or built the node: agreement shows the same arithmetic",
 };
 

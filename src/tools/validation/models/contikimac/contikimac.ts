@@ -58,7 +58,7 @@ function rowsOf({ name, site }: Case, build: Build, result: Result): PublishedRo
 
 export const contikiMac: PublishedModel = {
   name: "contikimac",
-  title: "Low-power listening: ContikiMAC",
+  title: "Low-power listening: emulated ContikiMAC",
   about:
     "Our MAC runs with the rules of the firmware's build, which each row names, and without a back-off before strobes. " +
     "Radio time is listening plus transmitting for each message, beyond idle checks. " +

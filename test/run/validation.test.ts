@@ -19,9 +19,12 @@ const tokenRateI = { quantity: "tokenRate", protocol: "protoI", count: 1, lowRat
 const TABLE = [lifetimeAP, lifetimeAQ, lifetimeBP, latencyM, tokenRateI];
 
 /** The statement for a scenario. Boards after the first are those of node groups. */
-function statementFor({ radio = "radioR", boards: [board, ...others], protocols }, table: readonly object[] = TABLE) {
+function statementFor(
+  { radio = "radioR", listening = undefined, boards: [board, ...others], protocols },
+  table: readonly object[] = TABLE,
+) {
   const settings = {
-    radio: { kind: radio },
+    radio: { kind: radio, listening: { kind: listening } },
     nodes: { board, groups: others.map((one) => ({ board: one })) },
     protocols: Object.fromEntries(protocols.map((kind) => [`my-${kind}`, { kind }])),
   };
@@ -112,7 +115,59 @@ describe("the validation statement of a result", () => {
   ])("quotes the same largest error for every protocol: %s, %s", (radio, board, factor) => {
     const kinds = [...new Set(MEASURED_ERRORS.map(({ protocol }) => protocol)), "mine"];
     for (const kind of kinds)
-      expect(statementFor({ radio, boards: [board], protocols: [kind] }, MEASURED_ERRORS).text).toContain(factor);
+      expect(
+        statementFor({ radio, listening: "sleepy-leaf", boards: [board], protocols: [kind] }, MEASURED_ERRORS).text,
+      ).toContain(factor);
+  });
+
+  describe("on IEEE 802.15.4", () => {
+    const SITE = `
+title: Three nodes
+duration: 10 min
+nodes: { count: 3, placement: { kind: line, spacing: 5 m } }
+radio: { kind: ieee802154 }
+sensor: { kind: vibration, every: 1 min }
+audience: sink
+protocols: { a: mqtt-sn }
+`;
+    const TSCH_ROW = "protocols.b={ kind: mqtt-sn, radio: { listening: tsch } }";
+
+    it.each([
+      [["radio.listening=tsch"], ["tsch dutyCycle"], []],
+      [["radio.listening=lpl"], ["lpl dutyCycle"], []],
+      [["radio.listening=sleepy-leaf"], ["sleepy-leaf lifetime"], []],
+      [["radio.listening=csl"], [], ["csl"]],
+      [["radio.listening=always-on"], [], ["always-on"]],
+      [["radio.listening=lpl", "radio.leaves=sleepy-leaf"], ["lpl dutyCycle", "sleepy-leaf lifetime"], []],
+      [["radio.listening=always-on", "radio.leaves=sleepy-leaf"], ["sleepy-leaf lifetime"], []],
+      [["radio.listening=csl", TSCH_ROW], ["tsch dutyCycle"], ["csl"]],
+      [
+        ["radio.listening=sleepy-leaf", "protocols.a={ kind: mqtt-sn, radio: { listening: tsch } }"],
+        ["tsch dutyCycle"],
+        [],
+      ],
+    ])("cites only the measurements of the modes in use: %j", (set, cited, unmeasured) => {
+      const validation = validationOf([builtInScenario(SITE, set).settings]);
+      const kinds = new Set(validation.errors.map(({ listening, quantity }) => `${listening} ${quantity}`));
+      expect([[...kinds].toSorted(), validation.unmeasured]).toEqual([cited, unmeasured]);
+      expect(validation.text).toContain("nodes.draws");
+    });
+
+    it("has a mode for every measurement, since one without would be cited for all", () => {
+      expect(MEASURED_ERRORS.filter(({ radio, listening }) => radio === "ieee802154" && !listening)).toEqual([]);
+    });
+
+    it("gives a duty cycle's error as real time over simulated time, and never as a current", () => {
+      const result = runText(SITE, ["radio.listening=tsch"]);
+      // Ours were a quarter to a half of the measured duty cycles.
+      const table = [{ quantity: "dutyCycle", listening: "tsch", chip: "C", count: 3, lowRatio: 0.25, highRatio: 0.5 }];
+      const validation = validationOf([builtInScenario(SITE, ["radio.listening=tsch"]).settings], table as never);
+      for (const text of [validation.text, squeezed(resultText({ ...result, validation }, {}))]) {
+        expect(text).toMatch(/ 2(\.0)? to 4(\.0)? times/);
+        expect(text).toMatch(/not? current/);
+        expect(text).not.toMatch(/drained|drew/);
+      }
+    });
   });
 
   it("quotes mean currents only if nothing else was measured, and names the setting for loads", () => {

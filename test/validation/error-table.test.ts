@@ -4,8 +4,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
+import { MEASURED_ERRORS } from "../../src/run/validation/measured-errors.ts";
 import { publishedModels } from "../../src/tools/validation/catalogue.ts";
 import { errorTable } from "../../src/tools/validation/error-table.ts";
+import { cc2538 } from "../../src/tools/validation/models/real-nodes/cc2538.ts";
 import { checkRanges, coverageOf, coverageText } from "../../src/tools/validation/ranges.ts";
 
 const row = ({ ours, ...fields }) => ({ row: "", unit: "", source: "", kind: "measured", ours: () => ours, ...fields });
@@ -15,7 +17,9 @@ const modelOf = (...rows) => [
 
 describe("the errors that results quote", () => {
   it("are up to date (if not: npm run validation:table)", { timeout: 120_000 }, async () => {
-    const lines = errorTable(publishedModels).map((one) => `  ${JSON.stringify(one)}`);
+    // The CC2538's entry is the last, and needs links that are not in the project.
+    const kept = cc2538.skipped === undefined ? [] : MEASURED_ERRORS.filter(({ chip }) => chip === "CC2538");
+    const lines = [...errorTable(publishedModels), ...kept].map((one) => `  ${JSON.stringify(one)}`);
     await expect(`[\n${lines.join(",\n")}\n]\n`).toMatchFileSnapshot("../../src/run/validation/measured-errors.json");
   });
 

@@ -3,10 +3,14 @@ import table from "./measured-errors.json" with { type: "json" };
 
 /** The measurements of one quantity that have the same tags. A tag is absent where the quantity hardly depends on it. */
 export interface MeasuredError {
-  readonly quantity: "lifetime" | "latency" | "delivery" | "tokenRate";
+  readonly quantity: "lifetime" | "latency" | "delivery" | "tokenRate" | "dutyCycle";
   readonly radio?: string;
+  /** The MAC mode, on a radio that has several. */
+  readonly listening?: string;
   /** The catalogue board that was simulated for the measured node. */
   readonly board?: string;
+  /** The chip that was measured, if no board of the catalogue has it. */
+  readonly chip?: string;
   readonly protocol?: string;
   readonly count: number;
   /** The least and the greatest quotient of simulated and measured value. */

@@ -10,6 +10,7 @@ const QUANTITIES: { readonly [O in Outcome]: readonly [MeasuredError["quantity"]
   delivery: ["delivery", false],
   tokenRate: ["tokenRate", false],
   tokenTime: ["tokenRate", true],
+  dutyCycle: ["dutyCycle", false],
 };
 
 /** One more digit than results print. */
@@ -21,10 +22,10 @@ export function errorTable(models: readonly PublishedModel[]): readonly Measured
     model.rows.flatMap(({ kind, outcome, tags, ours, published, row, loads }) => {
       if (kind !== "measured" || outcome === undefined) return [];
       const [quantity, isInverse] = QUANTITIES[outcome];
-      const { radio, board, protocol } = { ...model.tags, ...tags };
+      const { radio, listening, board, chip, protocol } = { ...model.tags, ...tags };
       const ratio = ours() / Number(published);
       // Only lifetimes depend much on the board.
-      const key = { quantity, radio, board: quantity === "lifetime" ? board : undefined, protocol };
+      const key = { quantity, radio, listening, board: quantity === "lifetime" ? board : undefined, chip, protocol };
       return [{ key: JSON.stringify(key), outcome, row, loads, ratio: isInverse ? 1 / ratio : ratio }];
     }),
   );

@@ -3,6 +3,7 @@ import { US_PER_S } from "../../../models/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { builtInScenario } from "../../loader/load.ts";
 import { applyWorstCase, nodeLifetimeDays } from "../../run/energy/battery-lifetime.ts";
+import { listeningModesOf } from "../../run/validation/statement.ts";
 import { type LifetimeRange, once, type PublishedRow, type Tags } from "./published.ts";
 import { nodesOf, simulated } from "./simulated.ts";
 
@@ -19,10 +20,12 @@ export interface WholeNode {
   readonly simulate: () => SimulatedNode;
 }
 
-/** The tags of a scenario with one board and one protocol. */
+/** The tags of a scenario with one board, MAC mode and protocol. */
 export function tagsOf(text: string, set: readonly string[] = []): Tags {
   const { radio, nodes, protocols } = builtInScenario(text, set).settings;
-  return { radio: radio.kind, board: nodes.board, protocol: Object.values(protocols)[0].kind };
+  const [listening] = listeningModesOf(radio);
+  const protocol = Object.values(protocols)[0].kind;
+  return { radio: radio.kind, ...(listening !== undefined && { listening }), board: nodes.board, protocol };
 }
 
 /** The only sensing node of a scenario with one protocol. */

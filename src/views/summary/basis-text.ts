@@ -18,10 +18,20 @@ export function basisText(study: Study, showsEnergy: boolean): string {
 /** A lifetime that the model puts twice too high is that of a node which drains twice as fast. */
 function realNodeSentences({ validation }: Study): readonly string[] {
   if (validation === undefined) return [];
-  const ratios = validation.errors
-    .filter(({ quantity }) => quantity === "lifetime")
-    .flatMap(({ lowRatio, highRatio }) => [lowRatio, highRatio]);
-  if (ratios.length === 0) return ["No real node with this radio was compared."];
+  const ratiosOf = (sought: string) =>
+    validation.errors.flatMap(({ quantity, lowRatio, highRatio }) =>
+      quantity === sought ? [lowRatio, highRatio] : [],
+    );
+  const drains = ratiosOf("lifetime");
+  const radioTimes = ratiosOf("dutyCycle").map((ratio) => 1 / ratio);
+  const sentences = [
+    ...(drains.length > 0 ? [`Real nodes have drained ${spanText(drains)} times as fast.`] : []),
+    ...(radioTimes.length > 0 ? [`Real duty cycles (not currents) were ${spanText(radioTimes)} times ours.`] : []),
+  ];
+  return sentences.length > 0 ? sentences : ["No real node like these was compared."];
+}
+
+function spanText(ratios: readonly number[]): string {
   const ends = [Math.min(...ratios), Math.max(...ratios)].map((ratio) => Number(ratio.toFixed(ratio < 10 ? 1 : 0)));
-  return [`Real nodes have drained ${[...new Set(ends)].join(" to ")} times as fast.`];
+  return [...new Set(ends)].join(" to ");
 }

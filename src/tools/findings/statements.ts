@@ -2,7 +2,7 @@
 import { SEARCH_SCATTER } from "../../study/conclusion/index.ts";
 import { CONCLUSIONS, hasEligibleLeaders, ONLY_TSCH, testConclusion, WITHOUT_TSCH } from "./assumption-text.ts";
 import type { Value } from "./contest.ts";
-import { ASSUMPTION_NAMES, type Assumption, CC2420, OFFICE, OUTAGES } from "./definitions/assumptions.ts";
+import { ASSUMPTION_NAMES, type Assumption, CC2420, CC2650_TSCH, OFFICE, OUTAGES } from "./definitions/assumptions.ts";
 import { type CurveSite, LOAD_STUDIES, PRICES_UC } from "./definitions/curves.ts";
 import { NEW_SITES, type NewSiteName } from "./definitions/predictions.ts";
 import { SITES, type SiteName, type VariantName } from "./definitions/sites.ts";
@@ -77,6 +77,7 @@ export function checkStatements(results: Results): void {
       "it wins against TSCH if the gateway has outages": leads(
         (testConclusion(results, ONLY_TSCH, OUTAGES) as Value).low,
       ),
+      "it ties with the CC2650's TSCH": ties((testConclusion(results, ONLY_TSCH, CC2650_TSCH) as Value).mean),
       "without TSCH, it wins against a fixed guard and unlearnt phases": (
         ["Fixed guard", "No learnt phases"] as const
       ).every((assumption) => leads((testConclusion(results, WITHOUT_TSCH, assumption) as Value).low)),

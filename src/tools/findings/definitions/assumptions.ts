@@ -1,4 +1,4 @@
-/** The README's conclusions under other rules of the radio model, on other links, after a cold start, and with outages. */
+/** The README's conclusions under other rules of the radio model, on other links, after a cold start, with outages, and with another chip's times. */
 import { poseQuestion } from "../../../study/conclusion/index.ts";
 import type { Parameters, Study } from "../../../study/study.ts";
 import { read } from "../../project.ts";
@@ -14,6 +14,8 @@ export const CC2420 = "20 % link loss, and the CC2420's rule";
 export const OFFICE = "An office's fading channel";
 const COLD_START = "Cold start with RPL";
 export const OUTAGES = "Gateway off for 10 min a day";
+export const CC2650 = "The CC2650's radio times";
+export const CC2650_TSCH = "The same for TSCH alone";
 
 /** The settings that each assumption changes at every site. Those of the radio are the alternatives that `--flip` tries. */
 const ASSUMPTIONS = {
@@ -29,10 +31,16 @@ const ASSUMPTIONS = {
   [OFFICE]: { "channel.environment": "office", "channel.pathLoss.shadowing": "7 dB" },
   [COLD_START]: {},
   [OUTAGES]: {},
+  // As in the idle minutes of its logs (docs/models/validation.md).
+  [CC2650]: { "radio.listening.check": "1.39 ms" },
+  [CC2650_TSCH]: {},
 } as const satisfies { readonly [label: string]: Parameters };
 
 export type Assumption = keyof typeof ASSUMPTIONS;
 export const ASSUMPTION_NAMES = Object.keys(ASSUMPTIONS) as readonly Assumption[];
+/** These have a sweep of their own at each site. */
+const CHIP_ASSUMPTIONS: readonly Assumption[] = [CC2650, CC2650_TSCH];
+const OTHER_ASSUMPTIONS = ASSUMPTION_NAMES.filter((name) => !CHIP_ASSUMPTIONS.includes(name));
 
 /** A protocol's settings by their paths within it. The first says how often its receivers wake. */
 type Settings = { readonly [path: string]: string | number };
@@ -48,6 +56,10 @@ const SLOTFRAME = "radio.listening.schedule.unicastSlotframe";
 const COPIES = "forward.threshold";
 const BEACON = "phase.beacon";
 const TSCH_START = "radio.listening.start";
+
+/** A CC2650 is on for 2.53 ms beyond its window, and our radio for 0.25 ms, so this stands for its window of 1 ms. */
+const CC2650_WINDOW = { "radio.listening.receiveWindow": "3.28 ms" };
+const CC2650_CELLS = { [CC2650]: CC2650_WINDOW, [CC2650_TSCH]: CC2650_WINDOW };
 
 const settingsUnder = (own: Contenders[string], assumption: Assumption): Settings => ({
   ...own.Defaults,
@@ -83,14 +95,16 @@ function withDailyOutage(file: string, warmupMin: number): object {
   return { duration: `${warmupMin + 24 * 60} min`, faults: [...faults, outage] };
 }
 
-/** @param ofSite the further changes that some assumptions need at this site */
-function defineAssumptionStudy(
-  file: string,
-  set: readonly string[],
-  ofSite: { readonly [name in Assumption]?: object },
-  contenders: Contenders,
-) {
-  const variants = ASSUMPTION_NAMES.map((assumption) => {
+interface AssumptionSite {
+  readonly file: string;
+  readonly set: readonly string[];
+  /** The further changes that some assumptions need at this site. */
+  readonly ofSite: { readonly [name in Assumption]?: object };
+  readonly contenders: Contenders;
+}
+
+function defineAssumptionStudy(assumptions: readonly Assumption[], { file, set, ofSite, contenders }: AssumptionSite) {
+  const variants = assumptions.map((assumption) => {
     const own = Object.entries(contenders).flatMap(([name, settings]) =>
       Object.entries(settingsUnder(settings, assumption)).map(([path, value]) => [`protocols.${name}.${path}`, value]),
     );
@@ -104,7 +118,7 @@ function defineAssumptionStudy(
     set: [...set, formatOverride("verdict", verdict), formatOverride("sweep", sweep)],
     seeds: 20,
     measure: (study: Study) => ({
-      cells: ASSUMPTION_NAMES.map((assumption) => summariseAssumption(study, assumption, contenders)),
+      cells: assumptions.map((assumption) => summariseAssumption(study, assumption, contenders)),
     }),
   };
 }
@@ -115,6 +129,7 @@ const ON_TSCH = {
   [CC2420]: { [SLOTFRAME]: 73 },
   [OFFICE]: { [SLOTFRAME]: 293 },
   [COLD_START]: { [SLOTFRAME]: 181, [TSCH_START]: "cold" },
+  ...CC2650_CELLS,
 };
 /** The slowest timers that `tune` offers. */
 const COLD_RPL = {
@@ -160,69 +175,76 @@ const WITHOUT_OWN_RETRY_RULES = ["mqtt-sn", "unicast"].map(
   (name) => `protocols.${name}.radio.listening.retryWait=null`,
 );
 
+const START: AssumptionSite = {
+  file: "scenarios/start.yaml",
+  set: ["seed=start-assumptions-9", ...LPL_RIVALS],
+  ofSite: { [COLD_START]: { routing: "rpl", rpl: COLD_RPL }, [OUTAGES]: withDailyOutage("scenarios/start.yaml", 70) },
+  contenders: {
+    "mqtt-sn": ON_TSCH,
+    "mqtt-sn-lpl": ON_LPL,
+    resonance: ON_TSCH,
+    "resonance-lpl": ON_LPL,
+    "resonance-full": {
+      // The findings allow more missed alarms than the first example does.
+      Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, ttl: 6, repeatAlarms: "off" },
+      [LOSSY]: { [INTERVAL]: "710 ms", [BEACON]: "337 s" },
+      [CC2420]: { [INTERVAL]: "630 ms", [BEACON]: "337 s", [COPIES]: 4, threshold: "6 Hz" },
+      [OFFICE]: { [INTERVAL]: "950 ms", ttl: 5 },
+    },
+  },
+};
+
+const NEIGHBOURS: AssumptionSite = {
+  file: siteFile("neighbours"),
+  set: ["seed=neighbours-assumptions-5", ...WITHOUT_OWN_RETRY_RULES],
+  ofSite: { [OUTAGES]: withDailyOutage(siteFile("neighbours"), 240) },
+  contenders: {
+    "mqtt-sn": {
+      Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
+      "Fixed guard": { [INTERVAL]: "135 ms", [GUARD]: "135 ms" },
+      "Learnt drift": { [INTERVAL]: "245 ms" },
+      "No learnt phases": { [INTERVAL]: "160 ms" },
+      "No wait before a retry": { [INTERVAL]: "355 ms" },
+      [LOSSY]: { [INTERVAL]: "185 ms" },
+      [CC2420]: { [INTERVAL]: "96 ms" },
+      [OFFICE]: { [INTERVAL]: "360 ms" },
+      [COLD_START]: { [INTERVAL]: "170 ms", "rpl.start": "cold" },
+    },
+    "mqtt-sn-tsch": {
+      Defaults: { [SLOTFRAME]: 37 },
+      "Capture margin of 3 dB": { [SLOTFRAME]: 31 },
+      [LOSSY]: { [SLOTFRAME]: 11 },
+      [CC2420]: { [SLOTFRAME]: 11 },
+      [OFFICE]: { [SLOTFRAME]: 53 },
+      [COLD_START]: { [SLOTFRAME]: 31, "rpl.start": "cold", [TSCH_START]: "cold" },
+      ...CC2650_CELLS,
+    },
+    unicast: {
+      Defaults: { [INTERVAL]: "980 ms", [GUARD]: "2 ms" },
+      "Fixed guard": { [INTERVAL]: "320 ms", [GUARD]: "320 ms" },
+      "Learnt drift": { [INTERVAL]: "1150 ms" },
+      "No learnt phases": { [INTERVAL]: "360 ms" },
+      "No wait before a retry": { [INTERVAL]: "1020 ms" },
+      [LOSSY]: { [INTERVAL]: "830 ms" },
+      [CC2420]: { [INTERVAL]: "345 ms" },
+      [OFFICE]: { [INTERVAL]: "1130 ms", weakest: -88 },
+    },
+    "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" }, [OFFICE]: { ttl: 4, delta: "8 Hz" } },
+    flood: {
+      Defaults: { [INTERVAL]: "1150 ms", [COPIES]: 3, ttl: 3, delta: "10 Hz" },
+      "Capture margin of 3 dB": { [INTERVAL]: "1100 ms" },
+      [LOSSY]: { [INTERVAL]: "1100 ms" },
+      [CC2420]: { [INTERVAL]: "750 ms", [COPIES]: 5, ttl: 4, delta: "6 Hz" },
+      [OFFICE]: { [INTERVAL]: "1000 ms", ttl: 4, delta: "8 Hz" },
+    },
+  },
+};
+
 export const ASSUMPTION_STUDIES = {
-  "start-assumptions": defineAssumptionStudy(
-    "scenarios/start.yaml",
-    ["seed=start-assumptions-9", ...LPL_RIVALS],
-    { [COLD_START]: { routing: "rpl", rpl: COLD_RPL }, [OUTAGES]: withDailyOutage("scenarios/start.yaml", 70) },
-    {
-      "mqtt-sn": ON_TSCH,
-      "mqtt-sn-lpl": ON_LPL,
-      resonance: ON_TSCH,
-      "resonance-lpl": ON_LPL,
-      "resonance-full": {
-        // The findings allow more missed alarms than the first example does.
-        Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, ttl: 6, repeatAlarms: "off" },
-        [LOSSY]: { [INTERVAL]: "710 ms", [BEACON]: "337 s" },
-        [CC2420]: { [INTERVAL]: "630 ms", [BEACON]: "337 s", [COPIES]: 4, threshold: "6 Hz" },
-        [OFFICE]: { [INTERVAL]: "950 ms", ttl: 5 },
-      },
-    },
-  ),
-  "neighbours-assumptions": defineAssumptionStudy(
-    siteFile("neighbours"),
-    ["seed=neighbours-assumptions-5", ...WITHOUT_OWN_RETRY_RULES],
-    { [OUTAGES]: withDailyOutage(siteFile("neighbours"), 240) },
-    {
-      "mqtt-sn": {
-        Defaults: { [INTERVAL]: "230 ms", [GUARD]: "2 ms" },
-        "Fixed guard": { [INTERVAL]: "135 ms", [GUARD]: "135 ms" },
-        "Learnt drift": { [INTERVAL]: "245 ms" },
-        "No learnt phases": { [INTERVAL]: "160 ms" },
-        "No wait before a retry": { [INTERVAL]: "355 ms" },
-        [LOSSY]: { [INTERVAL]: "185 ms" },
-        [CC2420]: { [INTERVAL]: "96 ms" },
-        [OFFICE]: { [INTERVAL]: "360 ms" },
-        [COLD_START]: { [INTERVAL]: "170 ms", "rpl.start": "cold" },
-      },
-      "mqtt-sn-tsch": {
-        Defaults: { [SLOTFRAME]: 37 },
-        "Capture margin of 3 dB": { [SLOTFRAME]: 31 },
-        [LOSSY]: { [SLOTFRAME]: 11 },
-        [CC2420]: { [SLOTFRAME]: 11 },
-        [OFFICE]: { [SLOTFRAME]: 53 },
-        [COLD_START]: { [SLOTFRAME]: 31, "rpl.start": "cold", [TSCH_START]: "cold" },
-      },
-      unicast: {
-        Defaults: { [INTERVAL]: "980 ms", [GUARD]: "2 ms" },
-        "Fixed guard": { [INTERVAL]: "320 ms", [GUARD]: "320 ms" },
-        "Learnt drift": { [INTERVAL]: "1150 ms" },
-        "No learnt phases": { [INTERVAL]: "360 ms" },
-        "No wait before a retry": { [INTERVAL]: "1020 ms" },
-        [LOSSY]: { [INTERVAL]: "830 ms" },
-        [CC2420]: { [INTERVAL]: "345 ms" },
-        [OFFICE]: { [INTERVAL]: "1130 ms", weakest: -88 },
-      },
-      "unlocked-flood": { Defaults: { [INTERVAL]: "400 ms" }, [OFFICE]: { ttl: 4, delta: "8 Hz" } },
-      flood: {
-        Defaults: { [INTERVAL]: "1150 ms", [COPIES]: 3, ttl: 3, delta: "10 Hz" },
-        "Capture margin of 3 dB": { [INTERVAL]: "1100 ms" },
-        [LOSSY]: { [INTERVAL]: "1100 ms" },
-        [CC2420]: { [INTERVAL]: "750 ms", [COPIES]: 5, ttl: 4, delta: "6 Hz" },
-        [OFFICE]: { [INTERVAL]: "1000 ms", ttl: 4, delta: "8 Hz" },
-      },
-    },
-  ),
+  "start-assumptions": defineAssumptionStudy(OTHER_ASSUMPTIONS, START),
+  "start-cc2650": defineAssumptionStudy(CHIP_ASSUMPTIONS, START),
+  "neighbours-assumptions": defineAssumptionStudy(OTHER_ASSUMPTIONS, NEIGHBOURS),
+  "neighbours-cc2650": defineAssumptionStudy(CHIP_ASSUMPTIONS, NEIGHBOURS),
 } satisfies Studies;
 
 export type AssumptionStudy = keyof typeof ASSUMPTION_STUDIES;

@@ -37,7 +37,7 @@ describe("the radio duty cycle, with a message every 100 s", () => {
     ["ieee802154, listening: { kind: sleepy-leaf, pollInterval: 5 s }", 20 * pollUs + dataUs],
     // Windows widen by 2 × 40 ppm of the time since the last contact: 9.15 s on average, with polls after 19 s.
     ["ieee802154, listening: csl", 100 * (584 + 80 * 9.15) + 5 * pollUs + dataUs],
-    ["ieee802154, listening: tsch", 10_000 * (1 - (396 / 397) * (16 / 17) * (30 / 31)) * 2200 + dataUs],
+    ["ieee802154, listening: tsch", 10_000 * (1 - (396 / 397) * (16 / 17) * (30 / 31)) * (250 + 2200) + dataUs],
     // Three events on three channels.
     ["ble", 9 * 42 * 8],
     // Start-up, frame and ACK; in light sleep also 155 µC at 112 mA for every third beacon.

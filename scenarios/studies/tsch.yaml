@@ -1,7 +1,7 @@
 title: TSCH, or low-power listening with locked phases (-por)?
 description: >
   Twenty-four machines report changes to a gateway, along a tree or by flooding. `tree` and `flood` use TSCH, with Orchestra's cells
-  spent on unicast or on broadcast. `tree-por` and `flood-por` use phase-locked low-power listening, at the same idle energy. What
+  spent on unicast or on broadcast. `tree-por` and `flood-por` use phase-locked low-power listening, at a similar idle energy. What
   still arrives if a jammer destroys 90 % of the frames on channel 26? Low-power listening uses only that channel, and TSCH four.
 seed: tsch
 duration: 190 min

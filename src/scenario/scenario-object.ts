@@ -28,6 +28,7 @@ export type ScenarioObject = {
   rpl?: RplSettings | null;
   battery?: Battery;
   sensor?: Sensor;
+  otherSensors?: readonly OtherSensors[];
   traffic?: Traffic;
   encoder?: Encoder;
   compare?: CompareSettings | null | string | number;
@@ -190,7 +191,14 @@ type TunedSettings = { protocol?: string; radio?: readonly string[] | ModulePath
 type ObjectiveWithKind = ({ kind?: "mrhof" } | { kind?: "of0" }) & { kind: string };
 type Objective = "mrhof" | "of0" | "mrhof" | "of0" | ObjectiveWithKind | ModulePath | Module;
 type RplSettings = { objective?: Objective; start?: "known" | "cold"; minInterval?: string; doublings?: number; redundancy?: number; probeInterval?: "off" | false | string; routeLifetime?: "off" | false | string; leaveDelay?: string; disInterval?: string; disDoublings?: number };
-type LevelHdcSettings = { kind?: "level-hdc"; dimensions?: number; range?: readonly (string | number)[] | "auto"; levels?: number; deadband?: string | number; operations?: number; weights?: "ternary" | "int8" | "float"; size?: string };
+type AlarmRate = { change?: string | number; within?: string } | null;
+type AlarmSettings = { outside?: readonly (string | number)[]; above?: string | number; below?: string | number; rate?: AlarmRate; hysteresis?: string | number; example?: boolean };
+type OtherSensorsEpisodesSettings = { kind?: "episodes"; baseline?: string | number; noise?: string | number; cycle?: Cycle; episode?: EpisodeSettings | null; name?: string; unit?: string; deadband?: string | number; alarm?: AlarmSettings | null; draws?: readonly Draws[] };
+type OtherSensorsCsvSettings = { kind?: "csv"; value?: string; format?: FormatSettings | null; farReadings?: "events" | "faults"; name?: string; unit?: string; deadband?: string | number; alarm?: AlarmSettings | null; draws?: readonly Draws[] };
+type OtherSensorsWithKind = (OtherSensorsEpisodesSettings | OtherSensorsCsvSettings) & { kind: string };
+type OtherSensors = "episodes" | "csv" | OtherSensorsWithKind | OtherSensorsEpisodesSettings | null;
+type SegmentsSettings = { dimensions?: number; range?: readonly number[]; threshold?: number };
+type LevelHdcSettings = { kind?: "level-hdc"; dimensions?: number; range?: readonly (string | number)[] | "auto"; levels?: number; deadband?: string | number; segments?: readonly (SegmentsSettings | null)[]; operations?: number; weights?: "ternary" | "int8" | "float"; size?: string };
 type LevelBundleSettings = { kind?: "level-bundle"; dimensions?: number; operations?: number; weights?: "ternary" | "int8" | "float"; size?: string };
 type FeaturesSettings = { statistics?: boolean; bands?: number | readonly (readonly string[])[]; envelope?: number | readonly (readonly string[])[]; segments?: number };
 type TrainedSettings = { kind?: "trained"; model?: string; dimensions?: number; weights?: "ternary" | "int8" | "float"; objective?: "labels" | "reconstruction"; knownStates?: readonly string[]; seed?: number; input?: "auto" | "waveform" | "features"; features?: FeaturesSettings | null; filters?: readonly number[]; hidden?: readonly number[]; steps?: number };
@@ -213,8 +221,6 @@ type EncoderWithKind = (LevelHdcSettings | LevelBundleSettings | TrainedSettings
 type Encoder = EncoderKind | EncoderWithKind | readonly (OfKind | OfWithKind)[] | ModulePath | Module;
 type Only = "mqtt" | "mqtt-deadband" | "mqtt-sn" | "resonance" | "resonance-full";
 type CompareSettings = { deadband?: string | number; only?: readonly Only[] };
-type AlarmRate = { change?: string | number; within?: string } | null;
-type AlarmSettings = { outside?: readonly (string | number)[]; above?: string | number; below?: string | number; rate?: AlarmRate; hysteresis?: string | number; example?: boolean };
 type TestAlarmsSettings = { lasts?: string; who?: "all" | "farthest"; at?: string; run?: "separate" | "same" };
 type PerNodeSettings = { node?: string; tolerance?: string | number; alarm?: AlarmSettings | null };
 type AudienceSettings = { who?: "sink" | "all" | number; hops?: number; tolerance?: string | number; alarm?: AlarmSettings | null; grace?: string; testAlarms?: "off" | false | TestAlarmsSettings | null; perNode?: readonly (PerNodeSettings | null)[] };

@@ -6,16 +6,25 @@ import { type EventIntervals, firstAfterWarmup, type UpdateSeries } from "../tru
 import { isSubscribed } from "../truth/evaluated-subscribers.ts";
 import { hasLimit, rulesFor, type TruthInput } from "../truth/evaluation-rules.ts";
 import { EventFinder, GroundTruth } from "../truth/ground-truth.ts";
-import type { EstimateRow, EstimateTrace, EventRow, StepRow } from "./evaluation-result.ts";
+import { quantityViews, withEvents } from "../truth/quantity-views.ts";
+import type { EstimateRow, EstimateTrace, Evaluation, EventRow, StepRow } from "./evaluation-result.ts";
 import { matchAnyDelivery, matchEvents, type SubscriberView, subscriberView } from "./event-matching.ts";
 import { findIncidents, matchIncidents, reportsIncidents } from "./incidents.ts";
 
 /**
- * Builds the rows.
+ * Returns {@link Evaluation.trace}. A quantity whose events are not counted shows none.
  * @param slot the subscriber shown
- * @param maximumEvents per node
  */
-export function buildEstimateTrace(
+export function createTracer(record: EstimateRecord, input: TruthInput, slot: number): Evaluation["trace"] {
+  const views = quantityViews(input);
+  const counted = withEvents(views);
+  return (nodes, maximumEvents, quantity = 0) => {
+    const trace = buildEstimateTrace(record, views[quantity], slot, nodes, maximumEvents);
+    return counted.includes(views[quantity]) ? trace : { ...trace, events: [] };
+  };
+}
+
+function buildEstimateTrace(
   record: EstimateRecord,
   input: TruthInput,
   slot: number,

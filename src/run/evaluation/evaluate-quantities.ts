@@ -20,20 +20,7 @@ export function evaluateQuantities(record: EstimateRecord, input: EvaluationInpu
   totals.others = new Map(others.map((other) => [other.rules.quantity!.name, other.totals]));
   if (counted.some((evaluation) => evaluation !== first)) totals.countAlarmsOf(counted.map((own) => own.totals));
   const { slowestAlarm, events, missedEvents, falseAlarms } = totals;
-  return {
-    ...first,
-    ...{ slowestAlarm, events, missedEvents, falseAlarms },
-    alarms: joinOutcomes(counted),
-    otherTraces: others.map((other) => ({
-      quantity: other.rules.quantity!.name,
-      trace: withoutUncountedEvents(other, counted),
-    })),
-    trace: withoutUncountedEvents(first, counted),
-  };
-}
-
-function withoutUncountedEvents(own: Evaluation, counted: readonly Evaluation[]): Evaluation["trace"] {
-  return counted.includes(own) ? own.trace : (...query) => ({ ...own.trace(...query), events: [] });
+  return { ...first, slowestAlarm, events, missedEvents, falseAlarms, alarms: joinOutcomes(counted) };
 }
 
 /** The quantity's name is part of an alarm's source. A list that lacked the alarms of a generated sensor would mislead. */

@@ -13,7 +13,7 @@ import { countMissedAllClears, listAllClears } from "./all-clears.ts";
 import { EncoderPairAccuracy } from "./encoder-pairs.ts";
 import { assessFirstEstimates, errorInHalf } from "./error-settling.ts";
 import { ErrorIntegrator, type ErrorTotals } from "./estimate-error.ts";
-import { buildEstimateTrace } from "./estimate-trace.ts";
+import { createTracer } from "./estimate-trace.ts";
 import type { Evaluation } from "./evaluation-result.ts";
 import { EvaluationTotals } from "./evaluation-totals.ts";
 import {
@@ -62,7 +62,7 @@ export function evaluateEstimates(record: EstimateRecord, input: EvaluationInput
     missedEvents: totals.missedEvents,
     falseAlarms: totals.falseAlarms,
     alarms: totals.isReadable || totals.isDeliveryOnly ? outcomes.all() : undefined,
-    trace: (nodes, maximumEvents) => buildEstimateTrace(record, input, SHOWN_SLOT, nodes, maximumEvents),
+    trace: createTracer(record, input, SHOWN_SLOT),
   };
 }
 

@@ -58,8 +58,7 @@ export interface Evaluation {
   /**
    * The sink's or first subscriber's estimates of these nodes, with the ground truth.
    * @param maximumEvents per node; more are thinned evenly, alike for every protocol
+   * @param quantity its index; default: the first
    */
-  trace(nodes: readonly number[], maximumEvents: number): EstimateTrace;
-  /** The same for each of `otherSensors`. */
-  readonly otherTraces?: readonly { readonly quantity: string; readonly trace: Evaluation["trace"] }[];
+  trace(nodes: readonly number[], maximumEvents: number, quantity?: number): EstimateTrace;
 }

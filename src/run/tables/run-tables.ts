@@ -9,7 +9,7 @@ import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { type NodeLifetimes, steadyCurrentA } from "../energy/battery-lifetime.ts";
 import type { FirstBattery } from "../energy/first-depleted-node.ts";
 import { lifetimeInput, nodeEnergyByState } from "../energy/node-energy.ts";
-import { buildEstimateTrace } from "../evaluation/estimate-trace.ts";
+import { createTracer } from "../evaluation/estimate-trace.ts";
 import { SHOWN_SLOT } from "../evaluation/evaluate.ts";
 import type { Evaluation } from "../evaluation/evaluation-result.ts";
 import { samplesTaken } from "../metrics/missed-anomalies.ts";
@@ -150,7 +150,7 @@ export class Tabulation {
     const estimates = new EstimateRecord(names, audience.evaluated);
     estimates.importUpdates(updates);
     const input = { ...audience, nodes, durationUs, warmupUs };
-    const trace: Evaluation["trace"] = (...selection) => buildEstimateTrace(estimates, input, SHOWN_SLOT, ...selection);
+    const trace = createTracer(estimates, input, SHOWN_SLOT);
     this.evaluations.push({ protocol, evaluation: { missedEvents, trace }, namedNodes, estimates });
   }
 
@@ -160,7 +160,7 @@ export class Tabulation {
       nodes: this.nodes.table(),
       timeline: this.timeline.table(),
       latencies: this.latencies.table(),
-      ...buildTimeSeriesTables(this.built.world.nodes, this.evaluations),
+      ...buildTimeSeriesTables(this.built.world.nodes, this.evaluations, this.built.audience.rules.others),
       links: this.links ?? new TableBuilder("links").table(),
       losses: this.losses.table(),
       coherence: this.coherence.table(),

@@ -110,7 +110,7 @@ const EVENTS_MAX = 4000;
 
 export interface ProtocolEvaluation {
   readonly protocol: string;
-  readonly evaluation: Pick<Evaluation, "missedEvents" | "trace" | "otherTraces">;
+  readonly evaluation: Pick<Evaluation, "missedEvents" | "trace">;
   /** Those that an answer may name: the first to die, and the one with the slowest alarm. */
   readonly namedNodes?: readonly string[] | undefined;
 }
@@ -119,6 +119,7 @@ export interface ProtocolEvaluation {
 export function buildTimeSeriesTables(
   nodes: readonly NodeSpec[],
   evaluations: readonly ProtocolEvaluation[],
+  otherSensors: readonly { readonly name: string }[] = [],
 ): Pick<RunTables, "truth" | "beliefs" | "events"> {
   const truth = new TableBuilder("truth");
   const beliefs = new TableBuilder("beliefs");
@@ -131,13 +132,11 @@ export function buildTimeSeriesTables(
     ),
   );
   const rows = Math.floor(ROWS_TOTAL_MAX / Math.max(1, chosen.length));
-  const quantities = ["", ...(evaluations.at(0)?.evaluation.otherTraces ?? []).map(({ quantity }) => quantity)];
+  const quantities = ["", ...otherSensors.map(({ name }) => name)];
   for (const [index, quantity] of quantities.entries())
     for (const plotted of chosen) {
       const { name } = nodes[plotted];
-      const traces = evaluations.map(({ evaluation }) =>
-        (evaluation.otherTraces?.[index - 1] ?? evaluation).trace([plotted], EVENTS_MAX),
-      );
+      const traces = evaluations.map(({ evaluation }) => evaluation.trace([plotted], EVENTS_MAX, index));
       const series = { truth: traces.at(0)?.truth ?? [], beliefs: traces.map((trace) => trace.beliefs) };
       const sampled = downsampleSeries(series, rows);
       for (const { atS, value } of sampled.truth) truth.push({ node: name, atS, value, quantity });

@@ -45,6 +45,7 @@ export function labelledSeries(times: PeriodicTimes, durationUs: number, read: S
   const series = {
     ...times,
     read,
+    hasEpisodes: true as const,
     get windows() {
       return windows();
     },

@@ -28,6 +28,8 @@ export interface SensorSeries extends SampleSymbols {
   readLabels?(from: number, to: number, labels: Uint8Array): void;
   /** Ground-truth alarm windows [startUs, endUs) in time order, if the model has any. */
   readonly windows: readonly (readonly [number, number])[] | undefined;
+  /** Set if those windows are generated episodes, which need not reach an alarm's limit. */
+  readonly hasEpisodes?: true | undefined;
   /** If other nodes see the same episodes: those that make up `windows`, by start. They may overlap. */
   readonly sharedEpisodes?: readonly SharedEpisode[] | undefined;
   /** Ground-truth subjects of texts or multi-quantity samples, if labelled. */
@@ -151,8 +153,6 @@ export interface Sensor extends SampleSymbols {
   readonly timeColumns?: readonly TimeReading[] | undefined;
   /** Caveats for the report (backward timestamps, gaps …), one sentence each. */
   readonly diagnostics: readonly Diagnostic[];
-  /** Present if its events go up or down at random: the path, within the sensor, of the setting that gives them one direction. */
-  readonly directionSetting?: string;
   /** Whether its log names the unit of the readings. */
   readonly statesUnit?: boolean;
   /** Caveats about the unit that the scenario gives its values. */

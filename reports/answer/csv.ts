@@ -7,18 +7,29 @@ import { withKeyColumns } from "./short-form.ts";
 /** As in the explorer's CSV. */
 const DIGITS = 5;
 
+/** A file has no footnotes, so it spells out the marks that qualify a figure. */
+const MARK_WORDS: { readonly [mark: string]: string | undefined } = {
+  "*": "capped by the shelf life",
+  "†": "misses its limit",
+  "~": "may miss its limit",
+  "‡": "lacks failed runs",
+  "≈": "interpolated",
+};
+
 /** The parts of a figure, by the suffix of their column. */
-const PARTS: { readonly [suffix: string]: (figure: Measured) => number | undefined } = {
+const PARTS: { readonly [suffix: string]: (figure: Measured) => CsvCell } = {
   "": ({ value }) => value,
   " low": ({ low }) => low,
   " high": ({ high }) => high,
   " before": ({ before }) => before?.value,
+  " note": ({ mark = "", remark }) =>
+    [...Array.from(mark, (sign) => MARK_WORDS[sign]), remark].filter(Boolean).join("; ") || undefined,
 };
 
 function partOf(cell: Cell, suffix: string): CsvCell {
   if (cell === null || typeof cell === "string") return suffix === "" ? cell : undefined;
   const value = cell.objection === undefined ? PARTS[suffix](cell) : undefined;
-  return value && Number(value.toPrecision(DIGITS));
+  return typeof value === "number" ? Number(value.toPrecision(DIGITS)) : value;
 }
 
 /** In a column with changes, a figure without one is its own former value. */
@@ -28,7 +39,7 @@ function withFormerValues(cells: readonly Cell[]): readonly Cell[] {
   return cells.map((cell) => (isFigure(cell) ? { before: cell, ...cell } : cell));
 }
 
-/** Each column is followed by those of its interval and its former value, where a row has them. */
+/** Each column is followed by those of its interval, its former value and its note, where a row has them. */
 export function tableCsv(table: Table): string {
   const { labelTitle, columns, groups } = withKeyColumns(table);
   const rows = groups.flatMap((group) => group.rows);

@@ -18,9 +18,13 @@ export interface ExplorerMetric {
   readonly title: string;
   /** The method of its intervals. */
   readonly method: string;
-  /** Its name, its unit and that method, as cells of CSV. */
-  readonly csv: string;
-  /** Names the protocols whose awaited event never came in some seeds. */
+  /** The factor from the metric's own unit, which a CSV has, to that of the title. */
+  readonly perBase: number;
+  /** The distinct qualifiers of its estimates, as the cells of CSV that follow the interval. */
+  readonly qualifiers: readonly string[];
+  /** By arm, an index into those; left out if there is only one. */
+  readonly qualifierOf?: readonly number[];
+  /** Names the protocols whose figure is capped, or lacks some seeds. */
   readonly note?: string;
   /** By arm: the mean and, where there is an interval, its ends; empty where it is infinite or undefined. */
   readonly estimates: readonly (readonly number[])[];
@@ -65,6 +69,8 @@ export interface Explorer {
   }[];
   /** The columns of CSV that name an arm. */
   readonly csvHead: string;
+  /** Those of a metric's estimate, and of the one on the x axis. */
+  readonly csvColumns: readonly string[];
   /** Those of the summary come first. */
   readonly metrics: readonly ExplorerMetric[];
   /** Shown at first: `metric` against `x`, a parameter or a metric, and `cost` against missed alarms. */

@@ -89,19 +89,15 @@ function startExplorer({ vega, showTip, download, element }) {
   /** A row for each drawn arm, with its estimates. @param {Mark[]} marks @param {Metric} metric @param {Metric | undefined} xMetric */
   function csvOf(marks, metric, xMetric) {
     const shown = xMetric === undefined ? [metric] : [metric, xMetric];
-    const heads = ["metric,unit,method,value,low,high", "xMetric,xUnit,xMethod,xValue,xLow,xHigh"];
     const rows = [...new Set(marks.map(({ arm }) => arm))].map((arm) => [
       data.arms[arm].csv,
-      ...shown.flatMap(
-        ({
-          csv,
-          estimates: {
-            [arm]: [mean, low, high],
-          },
-        }) => [csv, mean, low, high],
-      ),
+      ...shown.flatMap(({ path, estimates, perBase, qualifiers, qualifierOf }) => {
+        const figures = [0, 1, 2].map((i) => estimates[arm][i] && Number((estimates[arm][i] / perBase).toPrecision(5)));
+        return [path, ...figures, qualifiers[qualifierOf?.[arm] ?? 0]];
+      }),
     ]);
-    return [[data.csvHead, ...heads.slice(0, shown.length)], ...rows].map((row) => `${row.join(",")}\r\n`).join("");
+    const head = [data.csvHead, ...data.csvColumns.slice(0, shown.length)];
+    return [head, ...rows].map((row) => `${row.join(",")}\r\n`).join("");
   }
 
   /** A command for each run of a mark, with the run's value where the page holds it. @param {Mark} mark */

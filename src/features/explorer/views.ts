@@ -1,7 +1,6 @@
 /** The explorer's layouts, which place a study's arms in panels and on lines. */
 
 import type { TopLevelSpec } from "vega-lite";
-import { capital } from "../../../models/base/text-format.ts";
 import { joinSentences } from "../../../reports/charts/chart-values.ts";
 import { noteLines } from "../../../reports/figure/picture.ts";
 import { type FigureStyle, figureSpec, heatMapSpec, tradeOffSpec } from "../../../reports/figure/vega-specs.ts";
@@ -16,7 +15,6 @@ import {
 } from "../../../reports/page/explorer.ts";
 import { MISSED_ALARMS } from "../../run/metrics/registry.ts";
 import { factorAxes } from "../../study/conclusion/index.ts";
-import { intervalMethod, statisticOf } from "../../study/estimate.ts";
 import { buildSeries, parameterKey, type SeriesPoint } from "../../study/series.ts";
 import { type Arm, type Parameters, parametersOf, type Study, type SweptAxis } from "../../study/study.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -149,12 +147,14 @@ export class ViewBuilder {
     );
     const xAxis = this.settingNames.axis(x);
     const yAxis = this.settingNames.axis(y);
-    const frame = {
-      ...layout,
-      marks: [],
-      note: `${capital(statisticOf(intervalMethod(this.#study)))}s over seeds; missed alarms are pooled.`,
-    };
-    const figures = this.#figures(layout, (style) => heatMapSpec({ ...frame, ...style }, xAxis, yAxis, METRIC_TITLE));
+    const figures = this.#figures(layout, (style, metrics) =>
+      heatMapSpec(
+        { ...layout, ...style, marks: [], note: figureNote(this.#study, ...metrics) },
+        xAxis,
+        yAxis,
+        METRIC_TITLE,
+      ),
+    );
     return { ...layout, kind: "heat", by: x.paths[0], variant: yAxis.title, ...figures };
   }
 

@@ -15,10 +15,10 @@ import { type Estimate, estimateMetric } from "../../study/estimate.ts";
 import type { Arm } from "../../study/study.ts";
 import { footingOf } from "../../study/versus/footing.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { unreachedRemark } from "../../views/protocols/metric-column.ts";
+import { remarkOn } from "../../views/protocols/metric-column.ts";
 import { type ScaledColumn, studyColumn } from "../answer/index.ts";
 import { lineColours } from "./plot.ts";
-import { BORDERLINE, INELIGIBLE, markField, marksKey, unreachedNote } from "./point-marks.ts";
+import { BORDERLINE, INELIGIBLE, markField, marksKey, remarksNote } from "./point-marks.ts";
 
 interface ObjectiveMark extends Omit<BarMark, "label" | "heading">, Pick<CurveMark, "isChosen"> {
   readonly protocol: string;
@@ -34,7 +34,7 @@ export function scaleEstimate(
   return {
     mean: mean * perBase,
     ...(isBounded && { low: interval.low * perBase, high: interval.high * perBase }),
-    ...unreachedRemark(estimate),
+    ...remarkOn(estimate),
   };
 }
 
@@ -102,7 +102,7 @@ export class AnswerMarks {
     const notes = [
       reading.length > 0 && `${reading.join("; ")}.`,
       marksKey(marks, hasSymbols),
-      hasSymbols && unreachedNote(marks),
+      hasSymbols && remarksNote(marks),
       !rule.comparesSettings && groups.some((group) => countLinks(group) > 1) && "The protocols use different links.",
       remark,
     ];

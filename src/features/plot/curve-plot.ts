@@ -11,11 +11,11 @@ import { type Arm, ownerOf, parametersOf, type Study } from "../../study/study.t
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
-import { unreachedRemark } from "../../views/protocols/metric-column.ts";
+import { remarkOn } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../answer/index.ts";
+import { BY_COLUMNS, ESTIMATE_COLUMNS, estimateCells, referenceCells, unitOf } from "./estimate-cells.ts";
 import { facetNameParts, figureName, findFacetAxes, PlotError } from "./layout.ts";
-import { ESTIMATE_COLUMNS, estimateCells, unitCell } from "./metrics-csv.ts";
 import {
   axisPaths,
   checkFigureSize,
@@ -25,7 +25,7 @@ import {
   plotWarnings,
   unmeasuredError,
 } from "./plot.ts";
-import { INELIGIBLE, markField, marksKey, unreachedNote } from "./point-marks.ts";
+import { INELIGIBLE, markField, marksKey, remarksNote } from "./point-marks.ts";
 import { curvesOf, withReferences } from "./reference-marks.ts";
 
 interface CurvePoint {
@@ -143,15 +143,25 @@ export function curveCsv({ study, x, y, points }: CurvePlot): CsvTable {
   const paths = axisPaths(study.axes);
   const numbers = numberColumns(valuesByPath(study.axes));
   const method = intervalMethod(study);
+  const [xUnit, yUnit] = [x, y].map(({ metric }) => unitOf(metric, study));
   const rows = [...new Map(points.map((point) => [point.arm, point])).values()].map(({ arm, ...point }) => [
     arm.protocol,
     ...paths.map((path) => sweptCell(parametersOf(arm)[path])),
-    ...estimateCells(y.metric, point.y, method, study),
-    ...[x.metric, point.x?.mean, point.x?.interval?.low, point.x?.interval?.high, unitCell(x.metric, study)],
+    ...estimateCells(y.metric, point.y, method, yUnit),
+    ...estimateCells(x.metric, point.x, method, xUnit),
     ...numbers.cells(parametersOf(arm)),
   ]);
-  const by = ["by", "byMean", "byLow", "byHigh", "byUnit"];
-  return { columns: ["protocol", ...paths, ...ESTIMATE_COLUMNS, ...by, ...numbers.names], rows };
+  const references = curvesOf(study, y.metric, x.metric).flatMap(({ label, points: own }) =>
+    own.map(([across, up]) => [
+      label,
+      ...paths.map(() => undefined),
+      ...referenceCells(y.metric, up, yUnit),
+      ...referenceCells(x.metric, across, xUnit),
+      ...numbers.cells({}),
+    ]),
+  );
+  const columns = ["protocol", ...paths, ...ESTIMATE_COLUMNS, ...BY_COLUMNS, ...numbers.names];
+  return { columns, rows: [...rows, ...references] };
 }
 
 /**
@@ -175,9 +185,9 @@ export function curveFigure(plot: CurvePlot, ineligibleIds: ReadonlySet<string> 
     marksKey(marks),
     settings.length > 0 && `Each curve follows the swept ${settings.join(" or ")}.`,
     marks.length < points.length && "Infinite and undefined values are not drawn.",
-    unreachedNote(
+    remarksNote(
       points.flatMap(({ line, setting, x, y }) =>
-        [x, y].map((estimate) => ({ line: [line, setting].filter(Boolean).join(", "), ...unreachedRemark(estimate) })),
+        [x, y].map((estimate) => ({ line: [line, setting].filter(Boolean).join(", "), ...remarkOn(estimate) })),
       ),
     ),
   ];

@@ -21,7 +21,7 @@ export {
   type StudyOutput,
 } from "./output.ts";
 export { axisPaths, buildPlot, figureNote, figurePositions, LINES_MAX, lineColours, pickParameters } from "./plot.ts";
-export { findIneligibleIds, INELIGIBLE, marksKey, unreachedNote } from "./point-marks.ts";
+export { findIneligibleIds, INELIGIBLE, marksKey, remarksNote } from "./point-marks.ts";
 export { errorFigures, ratioFigures } from "./ratio-figures.ts";
 export { compareWithCurves } from "./reference-comparison.ts";
 export { runSurvivalPicture } from "./run-survival.ts";
@@ -42,3 +42,4 @@ export async function loadStudy(folder: string, metrics: readonly string[] = [])
   const { openResults } = await import("../../run/store/open-results.ts");
   return runAsStudy((await openResults(folder)).result);
 }
+export { BY_COLUMNS, ESTIMATE_COLUMNS, qualifierCells, unitOf } from "./estimate-cells.ts";

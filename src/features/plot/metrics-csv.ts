@@ -1,40 +1,14 @@
 /** The estimates of a study as CSV. */
-import type { CsvCell, CsvTable } from "../../../reports/csv.ts";
-import { metricColumn } from "../../run/metrics/metric-columns.ts";
-import { ALARM_DELAY, MISSED_ALARMS, readingUnitOf, type SensorUnits } from "../../run/metrics/registry.ts";
-import { type Estimate, type IntervalMethod, metricMethod, statisticOf } from "../../study/estimate.ts";
+import type { CsvTable } from "../../../reports/csv.ts";
 import type { MatchedStudy } from "../../study/matched-comparison.ts";
 import { buildSeries } from "../../study/series.ts";
 import type { Study } from "../../study/study.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
+import { ESTIMATE_COLUMNS, estimateCells, referenceCells, unitOf } from "./estimate-cells.ts";
 import { axisPaths } from "./plot.ts";
+import { curvesOf } from "./reference-marks.ts";
 
-export const ESTIMATE_COLUMNS = ["metric", "mean", "low", "high", "n", "method", "statistic", "unit"];
-
-export function unitCell(metric: string, units: SensorUnits): string {
-  return readingUnitOf(metric, units) ?? metricColumn(metric)?.unit ?? "";
-}
-
-/** The cells of {@link ESTIMATE_COLUMNS}. */
-export function estimateCells(
-  metric: string,
-  estimate: Estimate | undefined,
-  method: IntervalMethod,
-  units: SensorUnits = {},
-): readonly CsvCell[] {
-  return [
-    metric,
-    estimate?.mean,
-    estimate?.interval?.low,
-    estimate?.interval?.high,
-    estimate?.n ?? 0,
-    estimate?.interval === undefined ? "none" : metricMethod(metric, method),
-    metric === MISSED_ALARMS ? "pooled" : metric === ALARM_DELAY ? "max" : statisticOf(method),
-    unitCell(metric, units),
-  ];
-}
-
-/** A row for each metric, protocol and combination of swept values, unrounded and in the metric's own unit. */
+/** A row for each metric, protocol and combination of swept values, unrounded and in the metric's own unit. Reference curves follow. */
 export function metricsCsv(study: Study, metrics: readonly string[]): CsvTable {
   const paths = axisPaths(study.axes);
   const numbers = numberColumns(valuesByPath(study.axes));
@@ -43,11 +17,23 @@ export function metricsCsv(study: Study, metrics: readonly string[]): CsvTable {
     return points.map(({ protocol, parameters, estimate }) => [
       protocol,
       ...paths.map((path) => sweptCell(parameters[path])),
-      ...estimateCells(metric, estimate, method, study),
+      ...estimateCells(metric, estimate, method, unitOf(metric, study)),
       ...numbers.cells(parameters),
     ]);
   });
-  return { columns: ["protocol", ...paths, ...ESTIMATE_COLUMNS, ...numbers.names], rows };
+  const references = metrics.flatMap((metric) =>
+    paths.flatMap((against) =>
+      curvesOf(study, metric, against).flatMap(({ label, points }) =>
+        points.map(([x, y]) => {
+          const inNumbers = numbers.names.map((name) => (name.startsWith(`${against} [`) ? x : undefined));
+          const isPlain = inNumbers.every((cell) => cell === undefined);
+          const swept = paths.map((path) => (path === against && isPlain ? x : undefined));
+          return [label, ...swept, ...referenceCells(metric, y, unitOf(metric, study)), ...inNumbers];
+        }),
+      ),
+    ),
+  );
+  return { columns: ["protocol", ...paths, ...ESTIMATE_COLUMNS, ...numbers.names], rows: [...rows, ...references] };
 }
 
 /** A row for each metric and each row of a comparison at one value; that of a ratio names its `baseline`. */
@@ -70,11 +56,10 @@ export function matchedCsv(
     return entries.flatMap(({ arm, estimates, baseline }) => {
       const parameters = { ...factors, ...arm.settings };
       const setting = baseline === undefined ? settings[arm.arm] : undefined;
-      const cellsOf = (metric: string) => estimateCells(metric, estimates[metric], comparison.method, study);
       return metrics.map((metric) => [
         arm.protocol,
         ...paths.map((path) => sweptCell(parameters[path])),
-        ...(baseline ? cellsOf(metric).with(-1, "") : cellsOf(metric)),
+        ...estimateCells(metric, estimates[metric], comparison.method, baseline ? "" : unitOf(metric, study)),
         ...[baseline, setting?.path, setting?.value, setting?.unit],
         ...numbers.cells(parameters),
       ]);

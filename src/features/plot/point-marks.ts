@@ -60,7 +60,7 @@ export function marksKey(points: readonly KeyedPoint[], hasSymbols = true): stri
 const UNREACHED_NAMED_MAX = 3;
 
 /** Names the points whose event never came in some seeds, since a figure cannot draw them; "" if there are none. */
-export function unreachedNote(
+export function remarksNote(
   points: readonly (Pick<FigureMark, "line"> & KeyedPoint & { readonly remark?: string })[],
 ): string {
   const texts = points.flatMap(({ line, x, remark }) =>

@@ -15,8 +15,8 @@ import { followedLifeNotes, isFollowed, quotedArms } from "../../views/conclusio
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { SURVIVAL_TITLE } from "../../views/study/pictures.ts";
 import { answerDiagnostics, columnFor, estimateCell, methodText, studyFacts } from "../answer/index.ts";
+import { ESTIMATE_COLUMNS, estimateCells, unitOf } from "./estimate-cells.ts";
 import { facetNameParts, findFacetAxes, PlotError } from "./layout.ts";
-import { ESTIMATE_COLUMNS, estimateCells } from "./metrics-csv.ts";
 import { axisPaths, checkFigureSize, lineColours, pickParameters } from "./plot.ts";
 import { INELIGIBLE, markField, marksKey } from "./point-marks.ts";
 import { estimateSurvival, listLosses, type SurvivalPoint } from "./survival-curve.ts";
@@ -202,7 +202,7 @@ export function survivalCsv({ decision: { study, rule }, curves }: SurvivalPlot)
       arm.protocol,
       ...paths.map((path) => sweptCell(parameters[path])),
       days,
-      ...estimateCells(metric, estimate, rule.method),
+      ...estimateCells(metric, estimate, rule.method, unitOf(metric, study)),
     ]);
   });
   return { columns: ["protocol", ...paths, "timeDays", ...ESTIMATE_COLUMNS], rows };

@@ -120,6 +120,7 @@ export function splicedSeries(before: SensorSeries, atUs: number, after: SensorS
         after.read(from + first - cut + skipped, to - cut + skipped, values.subarray(first), labels.subarray(first));
     },
     windows: splicedWindows(before.windows, atUs, after.windows),
+    hasEpisodes: before.hasEpisodes && after.hasEpisodes,
     ...(before.sharedEpisodes && {
       sharedEpisodes: splicedEpisodes(before.sharedEpisodes, atUs, after.sharedEpisodes),
     }),

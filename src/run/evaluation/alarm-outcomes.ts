@@ -22,7 +22,7 @@ export interface AlarmOutcome {
   readonly startMs: number;
   /** Its duration in log time, even if only part was played. */
   readonly lastsS: number;
-  /** Detection delay in simulated time; `null` if missed. */
+  /** Its delay in simulated time, with the wait for a sample; `null` if missed. */
   readonly delayS: number | null;
   /** Simulated time from its end until the estimate left alarm; `null` if missed or still active at the end. */
   readonly staleS: number | null;

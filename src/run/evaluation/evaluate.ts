@@ -27,7 +27,7 @@ import { heartbeatGuarantee } from "./failure-detection.ts";
 import { findIncidents, matchIncidents, reportsIncidents } from "./incidents.ts";
 import { sharesEvents } from "./sampled-episodes.ts";
 import { SharedEvents } from "./shared-events.ts";
-import { findSlowerAlarm } from "./slowest-alarm.ts";
+import { findSlowerAlarm, samplingWaitUs } from "./slowest-alarm.ts";
 import { addTrafficAges } from "./traffic-age.ts";
 
 /**
@@ -91,10 +91,7 @@ function evaluateNode(
     ({ estimates }) => new ErrorIntegrator(estimates, truth.startUs, rules.tolerance, totals.errors, warmupUs),
   );
   const finder = new EventFinder(truth, rules.alarm);
-  // A labelled event may never reach the limit, so the alarms are found apart from the events.
-  const alarmFinder = finder.hasLabels && rules.alarm ? new EventFinder(truth, rules.alarm, false) : undefined;
   const onStep: TruthStep = (atUs, value) => {
-    alarmFinder?.step(atUs, value);
     if (!truth.isOfSubjects && atUs >= warmupUs) totals.errors.readings?.observeTruth(value, truth.eventLimits);
     finder.step(atUs, value);
     for (const integrator of integrators) integrator.setTruth(atUs, value);
@@ -131,7 +128,8 @@ function evaluateNode(
 
   const events = finder.events();
   if (events === undefined) return;
-  const alarms = alarmFinder?.events() ?? events;
+  // A labelled event need not begin with its alarm.
+  const alarms = finder.alarms() ?? events;
   // A change of state is no alarm.
   const hasAlarms = rules.alarm !== undefined || (rules.bySubject && nodes[node].sensor!.signal === undefined);
   for (const pair of hasAlarms && alarms.startUs.length > 0 ? pairs : []) {
@@ -175,7 +173,12 @@ function evaluateNode(
       if (event < first) return;
       totals.recordDetection(node, delayUs, staleUs);
       if (event - first < settled) totals.settledMisses--;
-      detections?.set(event - first, { delayUs, staleUs });
+      // As the alarm delay does. A labelled event begins before its first sample already.
+      const waitUs =
+        events === alarms && rules.alarm
+          ? samplingWaitUs(nodes[node].sensor!, events.startUs[event], samplePeriodUs)
+          : 0;
+      detections?.set(event - first, { delayUs: waitUs + delayUs, staleUs });
     };
     if (match(pair, onDetected) && detections !== undefined)
       outcomes.add(nodes[node], measured, detections, rules.alarm);

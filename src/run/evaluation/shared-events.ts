@@ -40,6 +40,9 @@ export class SharedEvents {
     for (const episode of episodesOf(this.#input, node)) {
       const { startUs } = episode;
       const sampledUs = sensor.timeUs(sensor.countBefore(startUs));
+      const event = lastStartedIndex(events.startUs, sampledUs);
+      // At this node, the episode never reaches the alarm.
+      if (!isReported && !(sampledUs < events.endUs[event])) continue;
       const deadlineUs = episode.endUs + rules.grace;
       const bySlot = this.#outcomes.get(episode.id) ?? new Map<number, Outcome>();
       const outcome = bySlot.get(slot) ?? { node, startUs, isSettled: false, detectedUs: Infinity, staleUs: 0 };
@@ -47,7 +50,6 @@ export class SharedEvents {
       if (isReported && startUs < outcome.startUs) outcome.node = node;
       outcome.startUs = Math.min(outcome.startUs, startUs);
       outcome.isSettled ||= deadlineUs < durationUs || sampledUs <= durationUs - settlingUs;
-      const event = lastStartedIndex(events.startUs, sampledUs);
       const detection = detections.get(event);
       if (detection === undefined) continue;
       // An alarm that an overlapping episode has raised counts from this one's first sample.

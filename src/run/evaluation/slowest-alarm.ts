@@ -3,7 +3,7 @@
 import { type Diagnostic, diagnose } from "../../../models/base/diagnostics/diagnostic.ts";
 import { levelWidthOf } from "../../../models/base/encoder.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
-import { ABSENT_PERIODS } from "../../../models/sensor/sensor.ts";
+import { ABSENT_PERIODS, type SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { EstimateRecord } from "../recorders/estimate-record.ts";
 import { bisectFirst } from "../statistics/bisect.ts";
@@ -75,6 +75,14 @@ function arrivalsByRule(
   };
 }
 
+/** From a node's last reading before an alarm until its first in alarm. A message is not sampled, and a gap in a log is the logger's absence. */
+export function samplingWaitUs(sensor: SensorSeries, startUs: number, periodUs: number): number {
+  const first = sensor.countBefore(startUs);
+  if (first === 0 || sensor.texts !== undefined) return 0;
+  const sinceUs = startUs - sensor.timeUs(first - 1);
+  return sinceUs > ABSENT_PERIODS * periodUs && !sensor.hasRandomGaps ? periodUs : sinceUs;
+}
+
 /** Returns the slowest of a node's alarms at one subscriber, unless `slowest` is slower. Test alarms count in the warm-up too. */
 export function findSlowerAlarm(
   slowest: SlowestAlarm | undefined,
@@ -104,10 +112,7 @@ export function findSlowerAlarm(
     const arrivalUs = arrivals(alarm);
     // One that may still arrive counts until the end of the run.
     const isLost = arrivalUs === Infinity && alarms.endUs[alarm] + settlingUs < durationUs;
-    // A message is not sampled, and a gap in a log is the logger's absence.
-    const longestUs = sensor!.hasRandomGaps ? Infinity : ABSENT_PERIODS * samplePeriodUs;
-    const sinceUs = startUs - sensor!.timeUs(first - 1);
-    const samplingUs = sensor!.texts ? 0 : sinceUs > longestUs ? samplePeriodUs : sinceUs;
+    const samplingUs = samplingWaitUs(sensor!, startUs, samplePeriodUs);
     const delayS = isLost ? Infinity : (samplingUs + Math.min(arrivalUs, durationUs) - startUs) / US_PER_S;
     if (found !== undefined && delayS < (found.delayS ?? Infinity)) continue;
     const isDown = diedUs[node] <= startUs || outages?.(node).some((down) => isDuring(startUs, down.fromUs, down.toUs));

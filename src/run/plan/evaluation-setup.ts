@@ -5,14 +5,13 @@ import { formatCountOf, formatShare } from "../../../models/base/number-format.t
 import { sumOf } from "../../../models/base/sums.ts";
 import { US_PER_S } from "../../../models/base/units.ts";
 import { hasWindows } from "../../../models/sensor/alarm-windows.ts";
-import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec, WorldSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "../base/setup-error.ts";
 import { type AlarmRule, EstimateAlarms } from "../truth/alarm-intervals.ts";
 import { detectEvents } from "../truth/detection.ts";
 import { type EvaluatedSubscribers, selectSubscribers } from "../truth/evaluated-subscribers.ts";
 import { describePerNodeLimits, type EvaluationRules, hasLimit, rulesFor } from "../truth/evaluation-rules.ts";
-import { GroundTruth } from "../truth/ground-truth.ts";
+import { EventFinder, GroundTruth } from "../truth/ground-truth.ts";
 import { quantityViews, withEvents } from "../truth/quantity-views.ts";
 
 /** Shared by all protocols of a scenario. */
@@ -161,13 +160,18 @@ const HIDDEN_SHARE_MAX = 0.5;
 /** A few events can follow each other too closely by chance. */
 const HIDDEN_EVENTS_MIN = 3;
 
-/** The labelled events that an ideal subscriber detects. It holds the last reading through a data gap. */
-function countDetectable(truth: GroundTruth, alarm: AlarmRule, grace: number): number {
+/** The events, and those of them that an ideal subscriber detects. It holds the last reading through a data gap. */
+function countDetectable(truth: GroundTruth, alarm: AlarmRule, grace: number): readonly [number, number] {
   const alarms = new EstimateAlarms(alarm);
-  truth.eachStep((atUs, value) => Number.isNaN(value) || alarms.step(atUs, value));
+  const finder = new EventFinder(truth, alarm);
+  truth.eachStep((atUs, value) => {
+    finder.step(atUs, value);
+    if (!Number.isNaN(value)) alarms.step(atUs, value);
+  });
+  const events = finder.events()!;
   let detectable = 0;
-  detectEvents(truth.windows()!, alarms.updates, { grace }, () => detectable++);
-  return detectable;
+  detectEvents(events, alarms.updates, { grace }, () => detectable++);
+  return [events.startUs.length, detectable];
 }
 
 /**
@@ -177,12 +181,10 @@ function countDetectable(truth: GroundTruth, alarm: AlarmRule, grace: number): n
 export function undetectableEventWarnings(
   rules: EvaluationRules,
   { nodes, durationUs, samplePeriodUs }: SampledWorld,
-  sensors: readonly Pick<Sensor, "directionSetting">[] = [],
 ): Diagnostic[] {
   if (!hasLimit(rules, "alarm")) return [];
-  let isOneSided = false;
   let events = 0;
-  let detectable = 0;
+  let unreached = 0;
   let hidden = 0;
   let budget = SAMPLES_MAX;
   for (const [index, node] of nodes.entries()) {
@@ -191,12 +193,12 @@ export function undetectableEventWarnings(
     const truth = new GroundTruth(node, durationUs, samplePeriodUs);
     budget -= truth.samples;
     if (budget < 0) break;
-    isOneSided ||= (alarm.above === undefined) !== (alarm.below === undefined);
-    const own = countDetectable(truth, alarm, grace);
-    const ownEvents = truth.windows()!.startUs.length;
+    const [ownEvents, own] = countDetectable(truth, alarm, grace);
     events += ownEvents;
-    detectable += own;
-    if (alarm.hysteresis && own < ownEvents) hidden += countDetectable(truth, { ...alarm, hysteresis: 0 }, grace) - own;
+    // All of a generator's events reach the alarm.
+    unreached += truth.isGenerated ? 0 : ownEvents - own;
+    if (alarm.hysteresis && own < ownEvents)
+      hidden += countDetectable(truth, { ...alarm, hysteresis: 0 }, grace)[1] - own;
   }
   const { quantity } = rules;
   const path = quantity ? ["otherSensors", quantity.index - 1, "alarm"] : ["audience", "alarm"];
@@ -207,12 +209,8 @@ export function undetectableEventWarnings(
       "one that normal readings clear",
       "keep it below the distance from the normal readings to the limit",
     );
-  const undetectableShare = events === 0 ? 0 : 1 - detectable / events;
+  const undetectableShare = events === 0 ? 0 : unreached / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
-  const setting = isOneSided && !quantity && sensors.find(({ directionSetting }) => directionSetting)?.directionSetting;
-  const remedy = setting
-    ? `they go up or down at random, and the alarm has one side. Write sensor.${setting}: up or down`
-    : "set limits that they cross, such as outside: [low, high]";
-  const text = `About ${formatShare(undetectableShare)} of ${quantity?.name ?? "the sensor"}'s labelled events never reach ${path.join(".")}, so every protocol misses them: ${remedy}.`;
+  const text = `About ${formatShare(undetectableShare)} of ${quantity?.name ?? "the sensor"}'s labelled events never reach ${path.join(".")}, so every protocol misses them: set limits that they cross, such as outside: [low, high].`;
   return [diagnose("events-below-alarm", text, { path: path.join("."), values: { share: undetectableShare } })];
 }

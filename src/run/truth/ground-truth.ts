@@ -6,7 +6,7 @@ import { ABSENT_PERIODS, type LogMapping } from "../../../models/sensor/sensor.t
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NumberColumn } from "../base/number-column.ts";
 import { AlarmIntervals, type AlarmRule } from "./alarm-intervals.ts";
-import type { EventIntervals } from "./detection.ts";
+import { type EventIntervals, lastStartedIndex } from "./detection.ts";
 import { stateChanges } from "./state-changes.ts";
 import { groupOfWindow } from "./state-tally.ts";
 import { subjectEvents } from "./subject-events.ts";
@@ -30,6 +30,8 @@ export class GroundTruth {
   readonly samples: number;
   /** Whether values are subject numbers, which are categorical. */
   readonly isOfSubjects: boolean;
+  /** Whether its labelled windows are a generator's episodes, and not a list of what happened. */
+  readonly isGenerated: boolean;
   readonly eventLimits: LogMapping["eventLimits"];
   readonly #node: Sensing;
   readonly #first: number;
@@ -46,6 +48,7 @@ export class GroundTruth {
         ? Number.POSITIVE_INFINITY
         : toSimulationUs(periodUs, sensor?.clockRate ?? 1);
     this.isOfSubjects = sensor !== undefined && isSymbolic(sensor);
+    this.isGenerated = sensor?.hasEpisodes === true;
     this.eventLimits = sensor?.log?.eventLimits;
     this.#first = sensor?.countBefore(bootUs) ?? 0;
     // Generated traffic measures nothing.
@@ -134,25 +137,24 @@ export class GroundTruth {
   }
 }
 
-/** Finds ground-truth events: the labelled windows if there are any, else the alarm intervals of the samples fed to it. */
+/**
+ * Finds ground-truth events: the labelled windows if there are any, else the alarm intervals of the samples fed to it. A generated episode
+ * that never reaches the alarm is no event.
+ */
 export class EventFinder {
   readonly #truth: GroundTruth;
   readonly #labelled: EventIntervals | undefined;
   readonly #intervals: AlarmIntervals | undefined;
+  #alarms: EventIntervals | undefined;
   readonly #before = new NumberColumn();
   /** The last reading, and the one before the current alarm. */
   #last = Number.NaN;
   #preAlarmValue = Number.NaN;
 
-  /** @param readsLabels false to find the alarm intervals even if there are labelled windows */
-  constructor(truth: GroundTruth, rule: AlarmRule | undefined, readsLabels = true) {
+  constructor(truth: GroundTruth, rule: AlarmRule | undefined) {
     this.#truth = truth;
-    this.#labelled = readsLabels ? truth.windows() : undefined;
-    this.#intervals = this.#labelled === undefined && rule !== undefined ? new AlarmIntervals(rule) : undefined;
-  }
-
-  get hasLabels(): boolean {
-    return this.#labelled !== undefined;
+    this.#labelled = truth.windows();
+    this.#intervals = rule && new AlarmIntervals(rule);
   }
 
   /** @param value NaN in a data gap */
@@ -173,13 +175,21 @@ export class EventFinder {
 
   /** All events, after the last step; `undefined` without labels or an alarm rule. */
   events(): EventIntervals | undefined {
-    if (this.#intervals === undefined) return this.#labelled;
+    const labelled = this.#labelled;
+    const alarms = this.alarms();
+    if (labelled === undefined || alarms === undefined || !this.#truth.isGenerated) return labelled ?? alarms;
+    const reachesAlarm = (_: number, event: number): boolean =>
+      alarms.endUs[lastStartedIndex(alarms.startUs, labelled.endUs[event] - 1)] > labelled.startUs[event];
+    return { startUs: labelled.startUs.filter(reachesAlarm), endUs: labelled.endUs.filter(reachesAlarm) };
+  }
+
+  /** The times in which the readings are in alarm, after the last step; `undefined` without an alarm rule. */
+  alarms(): EventIntervals | undefined {
+    if (this.#intervals === undefined || this.#alarms !== undefined) return this.#alarms;
     this.#intervals.end(this.#truth.endUs);
     this.#recordPreAlarm(this.#intervals);
-    return {
-      startUs: this.#intervals.startUs.values(),
-      endUs: this.#intervals.endUs.values(),
-      before: this.#before.values(),
-    };
+    const { startUs, endUs } = this.#intervals;
+    this.#alarms = { startUs: startUs.values(), endUs: endUs.values(), before: this.#before.values() };
+    return this.#alarms;
   }
 }

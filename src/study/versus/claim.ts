@@ -1,7 +1,6 @@
 /** Decides what can be said of two arms: which gains, by how much, and at what price. */
 
 import { ln } from "../../../models/base/maths.ts";
-import { metricValue } from "../../run/metrics/metric-value.ts";
 import {
   COMMAND_LATENCY,
   COMMAND_PDR,
@@ -24,7 +23,7 @@ import {
   type RunQuantity,
   valuesBySeed,
 } from "../estimate.ts";
-import { type Arm, completedRuns, mayMisreadTexts } from "../study.ts";
+import { type Arm, mayMisreadTexts } from "../study.ts";
 import { judgedPdr, type Objection } from "./objection.ts";
 
 /** A quality is notably worse if its loss exceeds the other's by both a factor and an amount. The gravest is first. Our choices. */
@@ -97,14 +96,6 @@ export function chooseAspects({ study, rule, isAsked }: Decision): readonly (rea
   return Object.entries(metrics) as [Aspect, string][];
 }
 
-/** Whether a metric is a lifetime that ends at the shelf life in any of an arm's runs. */
-export function isCappedByShelfLife(arm: Arm, metric: string): boolean {
-  const [name] = metric.split(".");
-  if (name !== "lifeDays" && name !== "lifeAtWorstDays") return false;
-  // The flag is set as soon as the median node reaches it.
-  return completedRuns(arm).some((run) => run[name]?.atShelfLife && metricValue(run, metric) === run[name].median);
-}
-
 /** Marks a difference whose interval includes zero. */
 function doubtOf(estimate: Estimate | undefined, method: IntervalMethod): Pick<Contrast, "isUncertain"> {
   const { low = 0, high = 0 } = estimate?.interval ?? {};
@@ -160,7 +151,7 @@ export function contrast(
     return { ...measured, outcome, ...doubtOf(meanEstimate(differences, method), method) };
   }
   const ratio = estimateRatio(a, b, metric, method);
-  if (ratio === undefined || [a, b].some((arm) => isCappedByShelfLife(arm, metric))) return measured;
+  if (ratio === undefined) return measured;
   const isAlike = Math.max(ratio.mean, 1 / ratio.mean) < 1 + margin;
   const isUncertain = method !== "none" && (metric === openMetric || isOpen(ratio, margin));
   const outcome = isAlike ? "alike" : ratio.mean > 1 === (aspect === "lifetime") ? "better" : "worse";

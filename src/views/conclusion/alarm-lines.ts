@@ -1,8 +1,10 @@
 /** Formats the outcome of each logged alarm as a line: missed ones first, then the slowest. */
 
 import { count, duration } from "../../../models/base/number-format.ts";
+import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import type { LoggedAlarm } from "../../study/missed-alarms.ts";
 import type { Study } from "../../study/study.ts";
+import { valueText } from "../protocols/metric-column.ts";
 import { STALE_S } from "../protocols/metric-text.ts";
 
 /**
@@ -41,7 +43,7 @@ function alarmLabel({ source, startMs, lastsS }: LoggedAlarm, clock: Study["cloc
 
 function alarmOutcome({ times, missed, delayS, staleS }: LoggedAlarm): string {
   if (missed === times) return "missed";
-  const noticed = `noticed within ${formatRounded(delayS ?? 0)}`;
+  const noticed = `noticed after ${times > 1 ? "up to " : ""}${valueText(ALARM_DELAY, delayS ?? 0)}`;
   const late = staleS !== undefined && staleS >= STALE_S ? `, cleared ${formatRounded(staleS)} after its end` : "";
   return `${missed === 0 ? noticed : `missed ${count(missed)} of ${count(times)} times, else ${noticed}`}${late}`;
 }

@@ -1,10 +1,11 @@
 /** Says whether a scenario's alarms arrive, and how late. */
 
+import { formatShare } from "../../../models/base/number-format.ts";
 import { ALARM_DELAY } from "../../run/metrics/registry.ts";
-import { type Decision, findRejectedEntries } from "../../study/conclusion/index.ts";
+import { type Decision, findRejectedEntries, sumReliability } from "../../study/conclusion/index.ts";
 import { findDecidingAlarm, findLosingArms, type RowAlarm } from "../../study/deciding-alarm.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
-import { type Arm, parametersOf } from "../../study/study.ts";
+import { type Arm, parametersOf, type Study } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
 import { missedAlarmSentences, otherLosersSentences } from "./missed-text.ts";
@@ -14,11 +15,11 @@ const SAMPLING_SHARE = 0.5;
 
 const CROSSINGS_REMEDY = "reporting.crossings: sent would send it";
 
-/** The count of missed alarms, and then the slowest alarm. There is neither without an alarm that the scenario names. */
+/** The count of missed alarms, and then the slowest alarm. Without an alarm that the scenario names, only misses are stated. */
 export function alarmSentences(decision: Decision): readonly string[] {
   const { study, groups, isAsked } = decision;
   const alarm = findDecidingAlarm(decision);
-  if (alarm === undefined || study.hasTexts) return [];
+  if (study.hasTexts) return [];
   const rejected = new Set(findRejectedEntries(decision));
   const rows = isAsked
     ? groups.flatMap(({ entries }) => entries.flatMap((entry) => (rejected.has(entry) ? [] : entry.quoted)))
@@ -26,14 +27,28 @@ export function alarmSentences(decision: Decision): readonly string[] {
   const names = new ArmNames(study);
   const nameOf = (arm: Arm): string =>
     names.name({ protocol: arm.protocol, settings: names.distinguishing(parametersOf(arm)) });
+  const counts = missedAlarmSentences(rows, nameOf).map((sentence) => sentence + uncountedText(study));
+  // A change of state is no alarm.
+  const isMissed = (arm: Arm): boolean => (missStatistics(arm)?.missed ?? 0) > 0 && !sumReliability(arm).holdsStates;
+  if (alarm === undefined) return rows.some(isMissed) ? counts : [];
   const others = rows.filter((arm) => arm !== alarm.arm);
   const isLostUncounted = alarm.delayS === undefined && !isCounted(alarm);
   const sentences = [
-    ...missedAlarmSentences(rows, nameOf),
+    ...counts,
     ...slowestAlarmSentences(decision),
     ...(isLostUncounted ? otherLosersSentences(others, findLosingArms(decision), nameOf) : []),
   ];
   return [sentences.join(" ")];
+}
+
+/** The sentence on the episodes that no count has, after a space; otherwise "". */
+function uncountedText({ diagnostics }: Study): string {
+  const shares = diagnostics.flatMap(({ code, values }) =>
+    code === "episodes-between-samples" ? Number(values?.missedShare) : [],
+  );
+  if (shares.length === 0) return "";
+  const most = `${Math.min(...shares) < Math.max(...shares) ? "Up to" : "Another"} ${formatShare(Math.max(...shares))}`;
+  return ` ${most} of the episodes fall between samples.`;
 }
 
 /** Whether the count of missed alarms has a lost one. It has neither test alarms nor those under a condition. */

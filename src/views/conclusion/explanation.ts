@@ -9,7 +9,6 @@ import { type ComparedArm, type ComparedGroup, compareEntries, compareStudy } fr
 import type { Decision } from "../../study/conclusion/index.ts";
 import { estimateMetric } from "../../study/estimate.ts";
 import type { Study } from "../../study/study.ts";
-import { isCappedByShelfLife } from "../../study/versus/claim.ts";
 import { findGain } from "../../study/versus/objection.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { objectiveTerms, ratioSentence } from "./ratio-text.ts";
@@ -83,7 +82,7 @@ export function causesSentence(decision: Decision): string | undefined {
     const entries = [pair.arm, pair.baseline].map(
       (name) => decision.groups[i].entries.find(({ arm }) => arm.protocol === name)!,
     );
-    if (entries.some(({ quoted }) => isCappedByShelfLife(quoted, objective.metric))) return undefined;
+    if (entries.some(({ value }) => value?.capped)) return undefined;
     return findGain(decision.study, entries, pair.ratios[objective.metric]?.mean ?? Number.NaN).ratio;
   });
   if (!ratios.every((ratio) => ratio !== undefined)) return undefined;

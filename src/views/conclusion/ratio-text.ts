@@ -7,7 +7,7 @@ import { describeMetric } from "../../run/metrics/registry.ts";
 import { type Comparison, toRatioInterval } from "../../run/statistics/paired-comparison.ts";
 import { type CostMetric, EQUIVALENCE_MARGIN, type StudyObjective } from "../../study/conclusion/index.ts";
 import { chooseErrorMetric, isEqualError } from "../../study/error-metric.ts";
-import { estimateMetric } from "../../study/estimate.ts";
+import { estimateMetric, intervalMethod } from "../../study/estimate.ts";
 import type { Arm, Study } from "../../study/study.ts";
 import { valueText } from "../protocols/metric-column.ts";
 
@@ -73,7 +73,9 @@ export function formatJudgedShare(share: number): string {
 /** ", at RMSE 0.57 °C against 0.21 °C" if the errors of two arms differ; otherwise "". */
 export function unequalErrorClause(study: Study, arm: Arm, baseline: Arm): string {
   const metric = chooseErrorMetric({ ...study, arms: [arm, baseline] });
-  const [a, b] = [arm, baseline].map((arm) => (metric === undefined ? undefined : estimateMetric(arm, metric, "none")));
+  const [a, b] = [arm, baseline].map((arm) =>
+    metric === undefined ? undefined : estimateMetric(arm, metric, intervalMethod(study)),
+  );
   if (isEqualError(metric, a, b)) return "";
   const [own, other] = [a!, b!].map(({ mean }) => valueText(metric!, mean, study));
   return `, at ${describeMetric(metric!).label} ${own} against ${other}`;

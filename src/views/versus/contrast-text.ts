@@ -1,6 +1,7 @@
 /** Words one contrast between two protocols, with two significant digits. */
 
-import { count, roundOutward } from "../../../models/base/number-format.ts";
+import { count } from "../../../models/base/number-format.ts";
+import { formatMeasured } from "../../../reports/answer/cell-text.ts";
 import type { Aspect, Contrast } from "../../study/versus/claim.ts";
 import type { ScaledColumn } from "../protocols/metric-column.ts";
 
@@ -57,13 +58,11 @@ function changeText({ aspect, ratio, twin }: SharedContrast): string {
   return `${figureRange(percents)} % ${mean > 1 ? more : less}`;
 }
 
-/** "2.03 to 2.29"; "" if the ratio has no interval. */
+/** "2.03 to 2.29", rounded as in a table; "" if the ratio has no interval. */
 export function intervalText({ ratio }: Contrast): string {
   if (ratio?.interval === undefined) return "";
-  const decimals = ratio.mean < 0.1 ? 3 : 2;
-  return roundOutward(ratio.interval.low, ratio.interval.high, decimals)
-    .map((end) => end.toFixed(decimals))
-    .join(" to ");
+  const { low, high } = formatMeasured({ value: ratio.mean, ...ratio.interval });
+  return `${low} to ${high}`;
 }
 
 /** "0.68 to 1.36 times as long", for costs whose means are alike but whose seeds prove no tie; otherwise "". */
@@ -123,8 +122,7 @@ export function outcomeText(contrast: Contrast | undefined, { unit, perBase }: S
   if (contrast === undefined || (contrast.outcome === undefined && contrast.aspect !== "saved")) return "";
   const { values, ratio, outcome = "alike", isUncertain } = contrast;
   const doubt = isUncertain ? "perhaps " : "";
-  if (ratio !== undefined)
-    return outcome === "alike" ? rangeText(contrast) || `${doubt}about equal` : doubt + changeText(contrast);
+  if (ratio !== undefined) return doubt + (outcome === "alike" ? "about equal" : changeText(contrast));
   const [own, other] = values.map((value) => value * perBase);
   if (withDigits(own, 3) === withDigits(other, 3)) return "equal";
   const amount = `${withDigits(Math.abs(own - other), 2)} ${unit === "%" ? "points" : unit}`;

@@ -1,6 +1,6 @@
 /** What an audience's settings say about alarms. */
 
-import type { LevelLimits } from "../../models/base/limit-alarm.ts";
+import type { AlarmLimits, LevelLimits } from "../../models/base/limit-alarm.ts";
 import type { AudienceSettings, Settings } from "./resolved.ts";
 import { sectionOf } from "./shape.ts";
 
@@ -27,4 +27,10 @@ export function levelLimitsOf(rule: AudienceSettings["alarm"]): LevelLimits | un
   if (rule === undefined || rule.rate !== undefined) return undefined;
   const [low, high] = rule.outside ?? [rule.below ?? -Infinity, rule.above ?? Infinity];
   return { low, high };
+}
+
+/** A rule as the nodes are configured with it. */
+export function toAlarmLimits(rule: AudienceSettings["alarm"]): AlarmLimits | undefined {
+  if (rule?.rate !== undefined) return { change: rule.rate.change, withinUs: rule.rate.within };
+  return rule && { ...levelLimitsOf(rule)!, ...(rule.hysteresis && { hysteresis: rule.hysteresis }) };
 }

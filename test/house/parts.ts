@@ -93,7 +93,6 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "sim/protocol/custom/",
     "sim/protocol/baseline/payload.ts",
     "sim/protocol/baseline/report-rule.ts",
-    "sim/protocol/baseline/scalar-message.ts",
     "sim/protocol/baseline/window-codec.ts",
     "sim/protocol/resonance/rules.ts",
     "models/custom/validation.ts",

@@ -6,9 +6,11 @@ import { BaseNode } from "../framework/base-node.ts";
 import type { Comparison } from "../framework/change-comparison.ts";
 import { TIMER } from "../framework/timers.ts";
 import { TimestampGenerator } from "../framework/timestamp-generator.ts";
+import { AddressedMessages, type Addressing, hasDestination } from "../gossip/addressed-message.ts";
 import { DuplicateFilter } from "../gossip/duplicate-filter.ts";
 import { createRelay } from "../gossip/gossip.ts";
 import { hopCount, type MessageCodec, type Relay } from "../gossip/relay.ts";
+import { AGE_BYTES, encodeScalar, type ScalarMessage, type ValueCodec } from "../gossip/scalar-message.ts";
 import type { MessageIdTable } from "../gossip/seen-cache.ts";
 import type { FloodSettings } from "../gossip/settings.ts";
 import {
@@ -17,11 +19,9 @@ import {
   type RateLimitSettings,
   ReportRateLimiter,
 } from "../semantic-filter/report-rate-limit.ts";
-import { AddressedMessages, type Addressing, hasDestination } from "./addressed-message.ts";
 import { firstBatchShare } from "./batch.ts";
 import type { ScalarReport, ScalarRule } from "./report-rule.ts";
 import { BATCH_TIMER } from "./sample-reporter.ts";
-import { AGE_BYTES, encodeScalar, type ScalarMessage, type ValueCodec } from "./scalar-message.ts";
 
 /** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {

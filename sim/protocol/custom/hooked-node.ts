@@ -2,9 +2,9 @@
 
 import * as is from "../../../models/custom/validation.ts";
 import type { Address, Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
-import { isFloodedCommand } from "../baseline/addressed-message.ts";
 import { NodeLayer, withOverrides } from "../framework/node-layer.ts";
 import { TIMER } from "../framework/timers.ts";
+import { isFloodedCommand } from "../gossip/addressed-message.ts";
 import { messageIdentity } from "../gossip/relay.ts";
 import type { RuleCodec, RuleFrame, Rules } from "../resonance/rules.ts";
 import { createInstantCounter } from "./define-protocol.ts";

@@ -7,7 +7,7 @@ import {
   ScalarMessageError,
   scalarCodec,
   type ValueCodec,
-} from "../baseline/scalar-message.ts";
+} from "../gossip/scalar-message.ts";
 
 /** One reading of a node. */
 export interface Reading {

@@ -246,14 +246,15 @@ export function meshHeartbeats(settings: Pick<Settings, "heartbeat">, context: P
 export function checkForward(
   route: "flood" | "tree",
   { forward }: Pick<Settings, "forward">,
-  { sharedMedium, audience, gateways }: ProtocolContext,
+  { sharedMedium, audience, addressed, gateways }: ProtocolContext,
 ): void {
   if (route === "tree") return;
-  if (forward.kind === "counter" && forward.gatewayEcho && (audience !== "sink" || gateways === 0))
+  const isOnlyForNodes = addressed?.isOnlyTraffic === true && addressed.receivers.size > 0;
+  if (forward.kind === "counter" && forward.gatewayEcho && (audience !== "sink" || isOnlyForNodes || gateways === 0))
     throw new ProtocolSettingError(
       "a gateway's echo ends the flood, so it suits only messages that are for gateways alone",
       ["forward", "gatewayEcho"],
-      "leave it out, or write audience: sink",
+      isOnlyForNodes ? "leave it out" : "leave it out, or write audience: sink",
     );
   if (sharedMedium !== true || !UNICAST_STRATEGIES.includes(forward.kind)) return;
   throw new ProtocolSettingError(

@@ -4,8 +4,7 @@ import { joinList } from "../../../models/base/text-format.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { describeValue } from "../../scenario/value-error.ts";
 import { isWritten } from "../../scenario/written-settings.ts";
-import type { SensorUnits } from "../metrics/registry.ts";
-import { findMetric, metricParts, suggestMetric } from "../metrics/registry.ts";
+import { findMetric, metricParts, type SensorUnits, suggestMetric } from "../metrics/registry.ts";
 import type { VerdictSettings } from "../result/result.ts";
 import {
   contextError,

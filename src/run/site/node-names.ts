@@ -2,7 +2,7 @@
 
 import type { Parameter } from "../../../models/base/parameters.ts";
 import { joinList } from "../../../models/base/text-format.ts";
-import { NAME_BYTES_MAX } from "../../../sim/protocol/baseline/scalar-message.ts";
+import { NAME_BYTES_MAX } from "../../../sim/protocol/gossip/scalar-message.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { didYouMean, type SettingPath } from "../../scenario/value-error.ts";
 import { visitSettings } from "../../scenario/visit-settings.ts";

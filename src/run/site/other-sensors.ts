@@ -3,9 +3,9 @@
 import { JointSamples } from "../../../models/base/joint-samples.ts";
 import { coveringRange } from "../../../models/sensor/reading-summary.ts";
 import type { Sensor } from "../../../models/sensor/sensor.ts";
+import { toAlarmLimits } from "../../scenario/alarms.ts";
 import type { OtherSensorSettings, Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "../base/setup-error.ts";
-import { toAlarmLimits } from "../truth/alarm-intervals.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { buildSensor } from "./sensor.ts";
 

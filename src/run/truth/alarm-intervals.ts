@@ -1,5 +1,5 @@
 /** Applies an alarm rule to a time series, the same way for ground truth and estimates. */
-import { type AlarmLimits, isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts";
+import { isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { NumberColumn } from "../base/number-column.ts";
@@ -130,10 +130,4 @@ export function estimateAlarms(updates: UpdateSeries, rule: AlarmRule, endUs: nu
   }
   alarms.intervals.end(endUs);
   return alarms;
-}
-
-/** A rule as the nodes are configured with it. */
-export function toAlarmLimits(alarm: AlarmRule | undefined): AlarmLimits | undefined {
-  if (alarm === undefined) return undefined;
-  return alarm.rate === undefined ? alarmBounds(alarm) : { change: alarm.rate.change, withinUs: alarm.rate.within };
 }

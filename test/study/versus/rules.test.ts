@@ -150,6 +150,8 @@ describe("a contrast", () => {
       "pdr",
       "accuracy",
       "latency",
+      "commandPdr",
+      "commandLatency",
     ]);
     expect(metricsOf({ understoodShare: 0.5 }, { hasTexts: true }).understood).toBe("understoodShare");
   });

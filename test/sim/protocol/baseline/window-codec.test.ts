@@ -10,9 +10,9 @@ import {
   resolvePayloadFormat,
   untimedPayloadValue,
 } from "../../../../sim/protocol/baseline/payload.ts";
-import { encodeScalar, opaqueMessageCodec } from "../../../../sim/protocol/baseline/scalar-message.ts";
 import { resolveWindowCodec } from "../../../../sim/protocol/baseline/window-codec.ts";
 import { ProtocolSettingError } from "../../../../sim/protocol/framework/protocol-model.ts";
+import { encodeScalar, opaqueMessageCodec } from "../../../../sim/protocol/gossip/scalar-message.ts";
 import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
 import { expectedMessages, madeUpModel, SIGNAL } from "../../../support/made-up-windows.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";

@@ -35,6 +35,7 @@ function skippedCells(replies: readonly ("ack" | "none")[]): number[] {
     setNetworkTime: (_node, clock) => clock.set(0, 0),
     takeSender: () => ({ node: RECEIVER }),
     joined: ignore,
+    listened: ignore,
     listenRepeatedly: ignore,
     sendEnded: ignore,
     dropped: ignore,

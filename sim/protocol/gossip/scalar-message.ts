@@ -17,8 +17,7 @@
 import { CodedError, catchExpected } from "../../../models/base/codec-errors.ts";
 import { TWO_POW_32 } from "../../../models/base/units.ts";
 import { DecodeCache } from "../framework/decode-cache.ts";
-import { type Message, type MessageCodec, messageIdentity } from "../gossip/relay.ts";
-import type { SampleCodec } from "./payload.ts";
+import { type Message, type MessageCodec, messageIdentity } from "./relay.ts";
 
 /** Bytes of the header beside the name: its length, time, ttl. */
 const HEADER_BYTES = 1 + 6 + 1;
@@ -63,7 +62,11 @@ const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 /** Encodes values other than numbers. */
-export type ValueCodec = Pick<SampleCodec, "bytes" | "fromBytes">;
+export interface ValueCodec {
+  /** Self-delimiting binary form. */
+  bytes(value: number): Uint8Array;
+  fromBytes(bytes: Uint8Array): { readonly value: number | undefined; readonly length: number } | undefined;
+}
 
 /** The payload of generated traffic, whose value is its size. */
 export const TRAFFIC_PAYLOAD: ValueCodec = {

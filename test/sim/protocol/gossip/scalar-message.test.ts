@@ -6,7 +6,7 @@ import {
   encodeScalar,
   ScalarMessageError,
   scalarCodec,
-} from "../../../../sim/protocol/baseline/scalar-message.ts";
+} from "../../../../sim/protocol/gossip/scalar-message.ts";
 import { damagedOrGarbage } from "../../../support/damaged-bytes.ts";
 import { assertProperty, reach } from "../../../support/properties.ts";
 

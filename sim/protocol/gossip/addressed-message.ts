@@ -12,11 +12,9 @@
 
 import type { Address, Host, Protocol } from "../../host.ts";
 import type { AddressedTraffic, ProtocolContext } from "../framework/protocol-model.ts";
-import type { DuplicateFilter } from "../gossip/duplicate-filter.ts";
-import { relayedName } from "../gossip/plumtree.ts";
-import { hopCount, type Message, type MessageCodec, type Relay } from "../gossip/relay.ts";
-import { type HopSettings, hopLimitOf, resolveRoute } from "../gossip/settings.ts";
-import { TREE_HOPS_MAX } from "../gossip/tree-route.ts";
+import type { DuplicateFilter } from "./duplicate-filter.ts";
+import { relayedName } from "./plumtree.ts";
+import { hopCount, type Message, type MessageCodec, type Relay } from "./relay.ts";
 import {
   encodeScalar,
   opaqueMessageCodec,
@@ -24,6 +22,8 @@ import {
   scalarBytes,
   TRAFFIC_PAYLOAD,
 } from "./scalar-message.ts";
+import { type HopSettings, hopLimitOf, resolveRoute } from "./settings.ts";
+import { TREE_HOPS_MAX } from "./tree-route.ts";
 
 const MARKER = 0xff;
 const MULTICAST = 0xffff;

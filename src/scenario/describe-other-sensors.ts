@@ -16,7 +16,7 @@ const generated = describe({
   baseline: quantity("sensor", { doc: "Its usual value.", example: "0" }),
   noise,
   cycle,
-  episode,
+  episode: { ...episode, optional: true, doc: `${episode.doc} Left out: there are none.` },
 });
 
 /** The kind `csv`, in a build that reads logs. Its file, its times and its nodes are those of `sensor`. */

@@ -45,12 +45,17 @@ it.each([
 });
 
 it.each([
-  [[], true, [true, undefined]],
-  [["sensor.episode.direction=up"], false, [undefined, undefined]],
-  [["encoder.range=[-80, 100]", "protocols.resonance.threshold=0.2"], true, [undefined, undefined]],
-])("with %j, warns of undetectable events: %s, and blames clipping for the error of %j", (set, warns, blames) => {
+  [[], [true, undefined]],
+  [["sensor.episode.direction=up"], [undefined, undefined]],
+  [
+    ["encoder.range=[-80, 100]", "protocols.resonance.threshold=0.2"],
+    [undefined, undefined],
+  ],
+])("with %j, misses no harmless episode, and blames clipping for the error of %j", (set, blames) => {
   const result = runText(GAS, set);
-  expect(result.diagnostics.some(({ code }) => code === "events-below-alarm")).toBe(warns);
+  expect(result.protocols["mqtt-sn"].metrics.missedEvents).toBeLessThan(
+    0.1 * result.protocols["mqtt-sn"].metrics.events!,
+  );
   expect(withComparison(result).versus.pairs[0].sides.map(({ errsByClipping }) => errsByClipping)).toEqual(blames);
 });
 

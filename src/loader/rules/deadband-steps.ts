@@ -54,12 +54,12 @@ export function anchorLevels(site: Site): void {
   }
 }
 
-/** @param isMoved whether the deadband was moved between the log's steps */
-export function findAnchors(summary: ReadingSummary, alarm: AudienceSettings["alarm"], isMoved: boolean): Anchor[] {
+/** @param meetsLowest whether the levels meet the lowest reading, unless they meet a limit */
+export function findAnchors(summary: ReadingSummary, alarm: AudienceSettings["alarm"], meetsLowest: boolean): Anchor[] {
   const { outside, below = outside?.[0], above = outside?.[1] } = alarm ?? {};
   const limits = [
     { value: above, outwards: 1 },
     { value: below, outwards: -1 },
   ].filter((limit): limit is Anchor => limit.value !== undefined && summary.includes?.(limit.value) === true);
-  return limits.length > 0 || !isMoved ? limits : [{ value: summary.low, outwards: 1 }];
+  return limits.length > 0 || !meetsLowest ? limits : [{ value: summary.low, outwards: 1 }];
 }

@@ -12,5 +12,6 @@ export function deriveEpisodeDirection(site: Site): void {
   };
   if (perNode.every((own) => own.alarm === undefined))
     for (const { path, settings } of site.sensors) derive(path, settings.kind, alarm);
-  for (const { path, settings } of site.otherSensors) derive(path, settings.kind, settings.alarm);
+  for (const { path, settings } of site.otherSensors)
+    if (settings.episode !== undefined) derive(path, settings.kind, settings.alarm);
 }

@@ -34,7 +34,8 @@ export function segmentScales(site: Site): SegmentScale[] {
     return {
       ...{ deadband, low, high, unit, summary },
       written: { value: printQuantity("sensor", stated, unit), path: [...path, "deadband"] },
-      anchors: findAnchors(summary, alarm, deadband !== stated),
+      // A switch has few values, which its levels should meet.
+      anchors: findAnchors(summary, alarm, true),
       hasFarEvents: facts.farReadingsQuestion !== undefined,
     };
   });

@@ -22,7 +22,8 @@ export function askSignals(site: Site): void {
       [[...path, "noise"], reading(EXAMPLE_NOISE)],
       [[...path, ...jump], EXAMPLE_JUMPS.map(reading)],
     ] as const;
-    const values = examples.filter(([at]) => site.isOpen(at));
+    const isSteady = kind === "episodes" && site.isOpen([...path, "episode"]);
+    const values = examples.slice(0, isSteady ? 1 : 2).filter(([at]) => site.isOpen(at));
     if (values.length === 0) continue;
     const text = "How large are the noise of the readings, and their jumps? They decide what a filter saves.";
     site.ask({ path: values[0][0], text, answers: [{ values, comment: "an example; write your own values" }] });

@@ -68,7 +68,7 @@ export function deriveVectors(site: Site): void {
       site.refuse({ ...tooFine(unresolved.written, unresolved, unresolved.summary), hint: "raise it" });
       return;
     }
-    const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX;
+    const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX * (1 + others.length);
     const share = others.length === 0 ? limit : shareDimensions(site, row, isSized ? undefined : scale, others, limit);
     const fitted = isSized ? undefined : sizeVector(site, row, scale, limit, share);
     if (scale === undefined) continue;
@@ -77,9 +77,9 @@ export function deriveVectors(site: Site): void {
     if (isSized || dimensions >= neededDimensions) continue;
     coarser.push({
       protocol: row.name,
-      // All quantities have become coarser alike.
-      dimensions: others.length === 0 ? dimensions : limit,
-      neededDimensions: neededDimensions + totalDimensions(others, STEPS_FOR_EQUAL),
+      // The quantities share the dimensions that RAM can align.
+      dimensions: aligns && others.length > 0 ? limit : dimensions,
+      neededDimensions: neededDimensions + (aligns ? totalDimensions(others, STEPS_FOR_EQUAL) : 0),
       isLimitedByRam: limit < DIMENSIONS_MAX,
       deadband: deadband!.movedFrom ?? deadband!.value,
     });
@@ -122,7 +122,7 @@ function sizeVector(site: Site, row: Row, scale: Scale | undefined, limit: numbe
   const reason =
     dimensions < sizes[0] && limit < USUAL_DIMENSIONS_MAX
       ? "the board's RAM can align no finer steps"
-      : dimensions < sizes.at(-1)! && limit === DIMENSIONS_MAX
+      : dimensions < sizes.at(-1)! && limit >= DIMENSIONS_MAX
         ? "no longer vector is derived"
         : "enough steps for the threshold";
   if (scale !== undefined || dimensions < USUAL_DIMENSIONS_MAX) site.derive(path, dimensions, reason);
@@ -152,7 +152,7 @@ function shareDimensions(
   const own = first ? dimensionsFor(first, common) : 0;
   const ofOthers = (fits && finest((steps) => own + totalDimensions(others, steps))) || common;
   deriveSegments(site, row, others, ofOthers);
-  return own || Math.max(2, limit - totalDimensions(others, ofOthers));
+  return Math.min(DIMENSIONS_MAX, own || Math.max(2, limit - totalDimensions(others, ofOthers)));
 }
 
 /** The smaller sizes that give an equal filter, in ascending order, and then the given one. */

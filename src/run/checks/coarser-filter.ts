@@ -11,8 +11,8 @@ export function coarserFilterWarnings({ vectors, settings }: Scenario): Diagnost
   return (vectors?.coarser ?? []).flatMap(({ protocol, dimensions, neededDimensions, isLimitedByRam, deadband }) => {
     if (!Object.hasOwn(settings.protocols, protocol)) return [];
     const limit = isLimitedByRam
-      ? `the board's RAM can align ${dimensions}. ${settings.otherSensors ? "Wider deadbands need" : "A narrower encoder.range needs"} fewer`
-      : `it has ${dimensions}, since ${settings.otherSensors ? "no longer vector is derived" : "its range must also cover the log's far events"}`;
+      ? `the board's RAM can align ${dimensions}. ${settings.otherSensors ? "Its quantities share them, and wider deadbands need" : "A narrower encoder.range needs"} fewer`
+      : `it has ${dimensions}, since its range must also cover the log's far events`;
     const text = `its encoder is too coarse for an equal filter at a deadband of ${deadband}. That needs ${neededDimensions} dimensions, and ${limit}.`;
     const values = { dimensions, neededDimensions };
     return aboutProtocol(protocol, [diagnose("coarser-filter", text, { path: "encoder.range", values })]);

@@ -184,7 +184,8 @@ export function undetectableEventWarnings(
 ): Diagnostic[] {
   if (!hasLimit(rules, "alarm")) return [];
   let events = 0;
-  let unreached = 0;
+  let undetectable = 0;
+  let isGenerated = false;
   let hidden = 0;
   let budget = SAMPLES_MAX;
   for (const [index, node] of nodes.entries()) {
@@ -195,8 +196,8 @@ export function undetectableEventWarnings(
     if (budget < 0) break;
     const [ownEvents, own] = countDetectable(truth, alarm, grace);
     events += ownEvents;
-    // All of a generator's events reach the alarm.
-    unreached += truth.isGenerated ? 0 : ownEvents - own;
+    undetectable += ownEvents - own;
+    isGenerated ||= truth.isGenerated;
     if (alarm.hysteresis && own < ownEvents)
       hidden += countDetectable(truth, { ...alarm, hysteresis: 0 }, grace)[1] - own;
   }
@@ -209,8 +210,13 @@ export function undetectableEventWarnings(
       "one that normal readings clear",
       "keep it below the distance from the normal readings to the limit",
     );
-  const undetectableShare = events === 0 ? 0 : unreached / events;
+  const undetectableShare = events === 0 ? 0 : undetectable / events;
   if (undetectableShare <= UNDETECTABLE_SHARE_LIMIT) return [];
-  const text = `About ${formatShare(undetectableShare)} of ${quantity?.name ?? "the sensor"}'s labelled events never reach ${path.join(".")}, so every protocol misses them: set limits that they cross, such as outside: [low, high].`;
+  // All of a generator's events reach the alarm.
+  const cause = isGenerated ? "begin while the readings are already beyond" : "never reach";
+  const remedy = isGenerated
+    ? "set limits beyond the normal readings"
+    : "set limits that they cross, such as outside: [low, high]";
+  const text = `About ${formatShare(undetectableShare)} of ${quantity?.name ?? "the sensor"}'s labelled events ${cause} ${path.join(".")}, so every protocol misses them: ${remedy}.`;
   return [diagnose("events-below-alarm", text, { path: path.join("."), values: { share: undetectableShare } })];
 }

@@ -21,6 +21,9 @@ interface FirstSensor {
   readonly path: readonly (string | number)[];
 }
 
+/** Their mean gap is far longer than any run. */
+const NO_EPISODES = { every: Number.MAX_SAFE_INTEGER, lasts: 1, magnitude: [0, 0], direction: "up" };
+
 /** @throws SetupError if they cannot be read together with that sensor */
 export function buildOtherSensors(
   others: readonly OtherSensorSettings[],
@@ -47,7 +50,7 @@ export function buildOtherSensors(
     // Its ground truth is its own alarm, and not the windows of the first column.
     const clock = isColumn
       ? { ...first.settings, windows: undefined, truth: undefined, farReadings: undefined, beside: first.settings }
-      : { every: first.sensor.periodUs };
+      : { every: first.sensor.periodUs, episode: NO_EPISODES };
     return { settings, sensor: buildSensor({ ...clock, ...own } as Settings["sensor"], text, path, first.sensor) };
   });
 }

@@ -34,7 +34,8 @@ export function alarmSentences(decision: Decision): readonly string[] {
   const others = rows.filter((arm) => arm !== alarm.arm);
   const isLostUncounted = alarm.delayS === undefined && !isCounted(alarm);
   const sentences = [
-    ...counts,
+    // The count cannot speak for a row whose values are unreadable.
+    ...(isLostUncounted && missStatistics(alarm.arm) === undefined && !alarm.isTest ? [] : counts),
     ...slowestAlarmSentences(decision),
     ...(isLostUncounted ? otherLosersSentences(others, findLosingArms(decision), nameOf) : []),
   ];

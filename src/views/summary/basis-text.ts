@@ -26,7 +26,9 @@ function realNodeSentences({ validation }: Study): readonly string[] {
   const radioTimes = ratiosOf("dutyCycle").map((ratio) => 1 / ratio);
   const sentences = [
     ...(drains.length > 0 ? [`Real nodes have drained ${spanText(drains)} times as fast.`] : []),
-    ...(radioTimes.length > 0 ? [`Real duty cycles (not currents) were ${spanText(radioTimes)} times ours.`] : []),
+    ...(radioTimes.length > 0
+      ? [`Other real chips had ${spanText(radioTimes)} times our duty cycle, which is no current.`]
+      : []),
   ];
   return sentences.length > 0 ? sentences : ["No real node like these was compared."];
 }

@@ -40,7 +40,8 @@ describe.runIf(hasKind("csv"))("the alarms of a log", () => {
       const own = sendAll.alarms.filter((alarm) => alarm.node === node);
       expect(own.map(minuteOf)).toEqual(ALARM_MINUTES);
       expect(own.map(({ lastsS }) => lastsS)).toEqual([120, 240, 120]);
-      expect(own.every(({ source, delayS }) => source === "" && delayS !== null && delayS < 1)).toBe(true);
+      // The delay includes the minute since the last reading.
+      expect(own.map(({ source, delayS }) => [source, Math.floor(delayS)])).toEqual(own.map(() => ["", 60]));
       const detectedByDeadband = deadband.alarms.filter((alarm) => alarm.node === node && alarm.delayS !== null);
       expect(detectedByDeadband.map(minuteOf)).toEqual([10]);
     }

@@ -1,6 +1,6 @@
 /** When a comparison states the scanning that ends a lead of TSCH, and whether that much scanning does end it. */
 import { describe, expect, it } from "vitest";
-import { resultText } from "../../../src/features/answer/index.ts";
+import { resultText, runAnswer } from "../../../src/features/answer/index.ts";
 import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { withComparison } from "../../../src/study/versus/versus.ts";
 import { ArmNames } from "../../../src/views/protocols/arm-names.ts";
@@ -88,9 +88,10 @@ protocols:
     expect(usedShare / (scannedPerDayS / quiet.versus!.scanning!.perDayS)).toBeCloseTo(1, 1);
   });
 
-  it.each(["send-all", "resonance"])("is printed once beside %s", (kind) => {
+  it.each(["send-all", "resonance"])("is a note, and not on the first screen, beside %s", (kind) => {
     const result = runText(SITE, [`protocols.sampled.kind=${kind}`]);
     const [line] = scanningLines(withComparison(result).versus!.scanning, new ArmNames(runAsStudy(result)));
-    expect(resultText(result).replaceAll("\n", " ").split(line)).toHaveLength(2);
+    expect(runAnswer(result).versus!.notes).toContain(line);
+    expect(resultText(result).replaceAll("\n", " ")).not.toContain(line);
   });
 });

@@ -57,8 +57,8 @@ describe("a contrast", () => {
 
   it.each([
     { mean: 2.1, low: 2.039, high: 2.281, ends: [2.03, 2.29] },
-    { mean: 0.1, low: 0.0912, high: 0.1101, ends: [0.09, 0.12] },
-    { mean: 0.09, low: 0.0812, high: 0.0991, ends: [0.081, 0.1] },
+    { mean: 0.1, low: 0.09127, high: 0.1101, ends: [0.0912, 0.111] },
+    { mean: 0.09, low: 0.0812, high: 0.0991, ends: [0.0812, 0.0991] },
     { mean: 2, ends: [] },
   ])("with the ratio $mean has its interval rounded outward to $ends", ({ mean, ends, ...interval }) => {
     expect(figuresIn(intervalText(cost("bytes", mean, interval)))).toEqual(ends);
@@ -86,7 +86,7 @@ describe("a contrast", () => {
     },
     { about: "a doubtful gain", contrast: cost("bytes", 0.5, { isUncertain: true }), cell: "perhaps 50 % fewer" },
     { about: "a tie", contrast: cost("bytes", 1.01, { outcome: "alike" }), cell: "about equal" },
-    { about: "an unproven tie", contrast: cost("bytes", 1.01, OPEN_TIE), cell: "0.68 to 1.36 times as many" },
+    { about: "an unproven tie", contrast: cost("bytes", 1.01, OPEN_TIE), cell: "perhaps about equal" },
   ])("has the cell $cell for $about", ({ contrast, cell }) => {
     expect(outcomeText(contrast, PERCENT)).toBe(cell);
   });

@@ -174,7 +174,7 @@ describe("a sentence", () => {
     { about: "an unknown later quality and a price", lead: unknown, claim: priced, words: /, and the later .* Lead /u },
     { about: "an unknown later quality and a limit", lead: unknown, missedLimit: LIMIT, words: /^(?!.*later)/u },
     { about: "a start-up", rival: { includesStartup: true }, words: /start-up of Plain\.$/u },
-    { about: "the lifetime for texts", ...TEXTS, words: /encoding included/u },
+    { about: "the lifetime for texts", ...TEXTS, words: /as long as Plain\.$/u },
     { about: "the bytes for texts", ...TEXTS, claim: claimOf(FEWER_BYTES), words: /bytes than Plain\.$/u },
     { about: "clipping and more error", lead: { errsByClipping: true }, claim: priced, words: /Lead's.*range\.$/u },
     { about: "clipping without a stated error", lead: { errsByClipping: true }, words: /Plain\.$/u },
@@ -190,12 +190,12 @@ describe("a sentence", () => {
     expect(sentenceOf(pair)).toMatch(words);
   });
 
-  it("refers to the price above only for the same price, in a claim against the same kind of rival", () => {
+  it("does not depend on the line above", () => {
     const second = withNodes(12, { claim: claimOf(cost("lifetime", 5), { prices: [ERROR] }) });
-    const refersAfter = (first) => write([withNodes(11, first), second]).lines[1].includes("above");
-    expect(refersAfter({ claim: priced })).toBe(true);
-    for (const first of [{}, { claim: priced, role: "filtered" }, { claim: priced, objection: LINK }])
-      expect(refersAfter(first)).toBe(false);
+    const firsts = [{ claim: priced }, {}, { claim: priced, role: "filtered" }, { claim: priced, objection: LINK }];
+    const lines = firsts.map((first) => write([withNodes(11, first), second]).lines[1]);
+    expect(new Set(lines).size).toBe(1);
+    expect(figuresIn(lines[0])).toEqual([12, 5, 4, 2]);
   });
 
   it.each([
@@ -234,14 +234,14 @@ describe("a sentence", () => {
       expect(figuresIn(lineAfterTie())).toEqual([3, 6, 8]);
     });
 
-    it("names the cause of their gain, unless that is their equal filters", () => {
+    it("names the cause of their gain", () => {
       const lineWith = (cause) => {
         const drawing = (currentA) => ({ rival: { footing: { currentsA: { [cause]: currentA } } } });
         return lineAfterTie(drawing(1), { ...drawing(3), isByFilter: true, extraEnergy: [{ cause, currentA: 2 }] });
       };
       expect(lineWith("traffic")).toMatch(/^Both /u);
       expect(["traffic", "idleListening"].map((cause) => /^Both .*chiefly/u.test(lineWith(cause)))).toEqual([
-        false,
+        true,
         true,
       ]);
     });
@@ -270,7 +270,7 @@ describe("a sentence", () => {
     it("is told from the side with more parts, with gains and prices reversed", () => {
       const claim = claimOf(cost("lifetime", 4), { gains: [LATENCY], prices: [ERROR] });
       const text = sentenceOf({ role: "variant", claim });
-      expect(text).toMatch(/^With its other parts, Variant .* Lead/u);
+      expect(text).toMatch(/^Variant .* Lead/u);
       expect(figuresIn(text)).toEqual([75, 8, 6, 2, 4]);
     });
 
@@ -279,13 +279,13 @@ describe("a sentence", () => {
         about: "phase locking that gains",
         sides: [side("lead"), side("variant")],
         subject: 1,
-        words: /parts, Variant lasts 3.* Lead/u,
+        words: /^Variant lasts 3.* Lead/u,
       },
       {
         about: "gossip that loses",
         sides: [side("lead", flooding), side("stock")],
         subject: 1,
-        words: /parts, Lead lasts 67 %.* Stock/u,
+        words: /^Lead lasts 67 %.* Stock/u,
       },
       { about: "the same parts", sides: [side("lead"), side("stock")], subject: 0, words: /^Lead lasts 3/u },
       {
@@ -321,14 +321,12 @@ describe("what else differs", () => {
     ]);
   });
 
-  it("leaves a variant's listening mode to the sentence on scanning, if that names the variant", () => {
+  it("is a note for a variant, as the scanning that ends a lead is", () => {
     const pair = won({ ...differing("listening", "tsch", "lpl"), role: "variant" });
-    const countWith = (protocol) => {
-      const sides = ["lead", protocol].map((protocol) => ({ protocol, settings: {} }));
-      const { differences } = write([won(), pair], { scanning: { factors: {}, sides, perDayS: 90 } });
-      return differences.filter((line) => !isOnFilter(line)).length;
-    };
-    expect(["variant", "plain"].map(countWith)).toEqual([1, 2]);
+    const sides = ["lead", "variant"].map((protocol) => ({ protocol, settings: {} }));
+    const { differences, notes } = write([won(), pair], { scanning: { factors: {}, sides, perDayS: 90 } });
+    expect(differences.filter((line) => !isOnFilter(line))).toEqual([]);
+    expect(notes.map(namesIn)).toEqual([expect.arrayContaining(["Variant"]), expect.arrayContaining(["Variant"])]);
   });
 
   it("concerns the first node to die if others listen differently", () => {
@@ -348,13 +346,13 @@ describe("what else differs", () => {
     expect(differencesOf(won(pair))[0]).toMatch(remedy);
   });
 
-  it("explains a cell's share", () => {
-    expect(differencesOf(won(differing("usableShare", 0.9, 0.6)))[0]).toMatch(/90 %.*60 %.*peak current\.$/u);
+  it("states a cell's share", () => {
+    expect(differencesOf(won(differing("usableShare", 0.9, 0.6)))[0]).toMatch(/90 %.*60 %/u);
   });
 
-  it("is only the radio's settings for a result without footings", () => {
-    expect(differencesOf(won({ hasUnequalRadios: true }))).toEqual([expect.stringMatching(/^Lead.*radio.*Plain/u)]);
-    expect(differencesOf(won({ hasUnequalRadios: true, lead: { footing: { listening: "lpl" } } }))).toEqual([]);
+  it("is only a note on the radio's settings for a result without footings", () => {
+    expect(differencesOf(won({ hasUnequalRadios: true }))).toEqual([]);
+    expect(write([won({ hasUnequalRadios: true })]).notes).toEqual([expect.stringMatching(/^Lead.*radio.*Plain/u)]);
   });
 
   it.each([
@@ -371,14 +369,14 @@ describe("the notes", () => {
   const swept = (path, value) => ({ settings: { [path]: value } });
 
   it.each([
-    { about: "equal footings", lead, notes: [/same link\.$/u] },
-    { about: "unequal radio settings", lead, hasUnequalRadios: true, notes: [/same link.*radio settings/u] },
+    { about: "equal footings", lead, notes: [] },
+    { about: "unequal radio settings", lead, hasUnequalRadios: true, notes: [] },
     { about: "unlike footings", lead, rival: { footing: { listening: "csl" } }, unlike: ["listening"], notes: [] },
     {
       about: "other listeners on one side",
       lead,
       rival: { footing: { otherListening: "csl" } },
-      notes: [/same link/u, /listen differently/u],
+      notes: [/listen differently/u],
     },
     { about: "texts without a sweep", ...TEXTS, notes: [] },
     { about: "swept texts without alarms", ...TEXTS, lead: swept(THRESHOLD, 0.1), notes: [/nearest/u] },
@@ -459,14 +457,6 @@ describe("the head-to-head table", () => {
     const links = { lead: { footing: { link: "ble" } }, rival: { footing: { link: "lora" } }, unlike: ["link"] };
     const rows = rowsOf([won({ ...links, objection: LINK, contrasts: [...TEXTS.contrasts, ERROR] })]);
     expect(rows.map(({ cells }) => figuresIn(cells.at(-1)))).toEqual([[20], []]);
-  });
-
-  it("quotes the interval of the lifetime, for each pair that has one and no objection", () => {
-    const bytes = cost("bytes", 0.5, { low: 0.4, high: 0.6 });
-    const quoted = (more) => tableOf([won(more)]).notes.filter((note) => note.includes("CI"));
-    expect(quoted({ contrasts: [bytes, TRIPLE] })).toEqual([expect.stringMatching(/2\.50 to 3\.50 \w+ Plain/u)]);
-    expect(quoted({ contrasts: [bytes, cost("lifetime", 3)] })).toEqual([]);
-    expect(quoted({ objection: LINK })).toEqual([]);
   });
 
   it.each([

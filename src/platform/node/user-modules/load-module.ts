@@ -89,6 +89,8 @@ function resolveUserFile(name: string, parent: string): string | undefined {
   try {
     const isPath = /^(\.|file:)/.test(name) || path === name;
     const found = isPath ? candidates.find(isFile) : createRequire(parent).resolve(name);
+    // A watch waits for the missing file.
+    if (found === undefined) for (const candidate of candidates) noteFile(candidate);
     const real = found && realpathSync(found);
     return real !== undefined && isInstalled(real) && !isPath ? undefined : real;
   } catch {

@@ -81,7 +81,8 @@ function parseFragment(bytes: Uint8Array, file: string, directory: string): Free
   expandScenario(expanded);
   const decoded = names.map((name) => [
     name,
-    decoder.decode(scenarioDescription.settings[name], expanded[name], [name]),
+    // The ideal channel is the one without settings.
+    decoder.decode(scenarioDescription.settings[name], name in expanded ? expanded[name] : {}, [name]),
   ]);
   if (decoder.errors.length > 0)
     return decoder.errors.map((error) => {

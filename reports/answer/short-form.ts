@@ -94,6 +94,19 @@ export function verdictLines({ sections }: Pick<Answer, "sections">): readonly s
   return sections.filter(holdsVerdicts).flatMap(({ lines }) => lines);
 }
 
+/** The sentences with which a terminal ends: the comparison, the verdicts, and their reason. */
+export function conclusionLines(answer: Answer): {
+  readonly [part in "comparison" | "verdicts" | "reason"]: readonly string[];
+} {
+  const { versus, effects = [], headline, reason = [] } = answer;
+  const isByLine = answer.tables.some(({ isSummary }) => isSummary) || answer.footer !== undefined;
+  return {
+    comparison: [...(versus ? [...versus.briefLines, ...versus.differences] : []), ...effects],
+    verdicts: [...(isByLine ? headline : [headline.join(" ")]), ...verdictLines(answer)],
+    reason: [reason.join(" ")],
+  };
+}
+
 /** The lines with which a page or Markdown opens: the headline, and the paragraphs below it. */
 export function openingLines(answer: Answer): readonly [readonly string[], readonly string[]] {
   const { headline, reason = [], versus } = answer;

@@ -20,6 +20,7 @@ import type { Study } from "../../study/study.ts";
 import { DERIVED_TITLE, derivedLines } from "../derived-text.ts";
 import { faultsSection } from "../faults/fault-table.ts";
 import { radioOf, titledFailures } from "../protocols/arm-names.ts";
+import { explainColumns } from "../protocols/column-meanings.ts";
 import { answerColumns, costColumns, primaryColumns, settingsColumns, tabulate } from "../protocols/columns.ts";
 import { glossary, missedAlarmList } from "../protocols/lists.ts";
 import { formatMissedCi } from "../protocols/metric-text.ts";
@@ -72,6 +73,7 @@ export function renderStudyPage(
     chart,
     curves: html`${figure("curves", CURVES_TITLE)}${figure("curves-narrow", CURVES_TITLE)}`,
     colours: new Map(protocols.map(({ protocol, colour }) => [protocol, colour])),
+    explainColumns,
     tables: html`${protocols.length === 0 ? html`<p>No run of this study has a result yet.</p>` : ""}${faultsSection(view.broken)}
 ${folded("More charts", html`${moreCharts}`)}`,
     why: html`${figure("alive", SURVIVAL_TITLE)}${exampleSection(view, renderChartControls(toggles, exampleCharts), exampleCharts)}${view.flip?.section ?? ""}`,

@@ -303,6 +303,10 @@ export interface ComparisonSummary extends RepeatRecipe {
   readonly site: string;
   readonly table: Table;
   readonly footnote: string;
+  /** The conclusion, as a terminal words it. */
+  readonly sentences: readonly string[];
+  /** A line for each of the table's columns, on what it means. */
+  readonly meanings: readonly string[];
   readonly warnings: readonly string[];
   /** The derived settings, each with its reason. */
   readonly derived: readonly string[];

@@ -1,6 +1,7 @@
 /** Shows the what-if changes, and the report's summary table for them. */
 import { formatCountOf } from "../../../../../models/base/number-format.ts";
 import { tableHtml } from "../../../../../reports/answer/html.ts";
+import { COLUMNS_TITLE, keepUnitsTogether } from "../../../../../reports/page/html.ts";
 import { button, make, setText } from "../dom.ts";
 import type { Scene } from "../messages.ts";
 import { renderProblems } from "../problem-list.ts";
@@ -55,6 +56,8 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
     "Show intervals and ratios",
     make("small", {}, "Ratios (×) are taken on each seed, so they can differ from those of the means."),
   );
+  const sentences = make("div", { class: "ask-sentences" });
+  const meanings = createFoldedList();
   const warnings = createFoldedList();
   const derived = createFoldedList();
   const panel = make(
@@ -66,6 +69,8 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
     bar,
     intervals,
     figures,
+    sentences,
+    meanings.element,
     warnings.element,
     derived.element,
   );
@@ -99,8 +104,10 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
       bar.hidden = progress.isOver;
       bar.value = progress.done;
       // The figures of other settings keep their space, so that the page does not jump, but they are not shown.
-      for (const part of [figures, warnings.element, derived.element])
+      for (const part of [figures, meanings.element, warnings.element, derived.element])
         part.style.visibility = update === undefined ? "hidden" : "";
+      // A conclusion holds only for the number of seeds that was fixed beforehand.
+      sentences.style.visibility = update?.worlds === model.seeds ? "" : "hidden";
       if (update === undefined || update === rendered) return;
       rendered = update;
       const focused = figures.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
@@ -111,6 +118,8 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
         [...figures.querySelectorAll<HTMLElement>("[aria-label]")]
           .find((element) => element.ariaLabel === focused)
           ?.focus();
+      sentences.replaceChildren(...update.sentences.map((line) => make("p", {}, keepUnitsTogether(line))));
+      meanings.show(COLUMNS_TITLE, update.meanings);
       warnings.show(formatCountOf(update.warnings.length, "warning"), update.warnings);
       derived.show("Derived settings", update.derived);
     },

@@ -1,5 +1,6 @@
 /** Panel for taking the shown result elsewhere: its files, its command and a link. */
 import { type Answer, createAnswer, listing, section } from "../../../../../reports/answer/answer.ts";
+import { COLUMNS_TITLE } from "../../../../../reports/page/html.ts";
 import { make, saveButton, setText } from "../dom.ts";
 import { type ComparisonSummary, DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";
@@ -80,7 +81,7 @@ const CHANGE_NOTE =
 
 /** All that the panel shows, and what repeats it. */
 function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, instructions: string): Answer {
-  const { site, table, footnote, warnings, derived, command, scenario } = update;
+  const { site, table, footnote, sentences, meanings, warnings, derived, command, scenario } = update;
   const changes = formatChanges(listChanges(state));
   return createAnswer({
     title: state.adjustable.title,
@@ -89,9 +90,11 @@ function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, i
     tables: [
       { ...table, caption: changes || "Baseline", notes: changes === "" ? [footnote] : [CHANGE_NOTE, footnote] },
     ],
+    headline: sentences,
     method: describeOrigin(state),
     warnings,
     sections: [
+      ...section("columns", COLUMNS_TITLE, meanings),
       ...section("derived", "Derived settings", derived),
       ...section("repeat", "Reproduce in a terminal", [instructions]),
       listing("command", "", [command]),

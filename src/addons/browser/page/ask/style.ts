@@ -45,6 +45,8 @@ export const WHAT_IF_STYLE = `
 .ask-figures td small{white-space:normal}
 .ask-panel:not(:has(.ask-intervals :checked)) :is(td,.ask-intervals) small{display:none}
 .ask-intervals{font-size:.92rem;margin-top:.4rem;cursor:pointer;flex-wrap:wrap}
+.ask-sentences p{margin:.4rem 0;line-height:1.45}
+.ask-panel details{font-size:.92rem}
 .ask-panel p{max-width:none}
 .ask-scenes{display:flex;flex-wrap:wrap;gap:.4rem;align-items:center;font-size:.92rem}
 .ask-along{margin-top:1rem}

@@ -3,9 +3,11 @@
  * the first run comes first.
  */
 
+import { duration } from "../../../../../models/base/number-format.ts";
 import { sumBy } from "../../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
-import { toShortForm } from "../../../../../reports/answer/short-form.ts";
+import { section } from "../../../../../reports/answer/answer.ts";
+import { conclusionLines, toShortForm } from "../../../../../reports/answer/short-form.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { bareComparison } from "../../../../features/answer/answer.ts";
 import { withAllDiagnostics } from "../../../../features/answer/answer-diagnostics.ts";
@@ -14,13 +16,16 @@ import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/st
 import { buildWorld } from "../../../../run/setup/world.ts";
 import { splitByNetwork } from "../../../../scenario/network-overrides.ts";
 import { compareStudy } from "../../../../study/comparison.ts";
-import { concludeStudy } from "../../../../study/conclusion/index.ts";
+import { concludeStudy, evaluateExpectations } from "../../../../study/conclusion/index.ts";
 import { runStudy } from "../../../../study/runner.ts";
 import { MemoryStore, type ResultCache } from "../../../../study/store/memory-store.ts";
 import type { Study } from "../../../../study/study.ts";
 import { derivedLines } from "../../../../views/derived-text.ts";
+import { explainColumns } from "../../../../views/protocols/column-meanings.ts";
 import { primaryMetric } from "../../../../views/protocols/primary-metric.ts";
+import { studyExpectationLines } from "../../../../views/run/expectation-text.ts";
 import { factorGroups } from "../../../../views/study/factor-groups.ts";
+import { SettingNames } from "../../../../views/study/setting-names.ts";
 import { showingChangedAlarms, withChanges } from "../../../../views/summary/changes.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { ComparisonSummary, EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
@@ -32,7 +37,12 @@ import { missedAlarmScene } from "./scenes.ts";
 
 type ComparisonRequest = Extract<EngineRequest, { readonly kind: "judge" }>;
 
-type RecipeFor = ReturnType<typeof prepareRecipe>;
+/** What all summaries of one comparison share. */
+interface SummaryContext {
+  readonly recipeFor: ReturnType<typeof prepareRecipe>;
+  /** A fact for the site's line, if it has sensors. */
+  readonly sampling: readonly string[];
+}
 
 /** The changed scenario or its baseline. */
 interface Side {
@@ -69,19 +79,20 @@ async function compareSides(
   // A protocol that the change does not reach has the baseline's keys, and is not simulated again.
   const sides = [asked, baseline ?? []].flat().map((spec) => openSide(spec, seeds, new Map(baselineRuns)));
   const [own] = sides;
-  const recipeFor = prepareRecipe(asked, seeds);
+  const world = buildWorldOrRefuse(own.plan);
+  const context = { recipeFor: prepareRecipe(asked, seeds), sampling: describeSampling(world) };
   const send = (summary: ComparisonSummary, worlds: number): void => {
     const digests = worlds === 0 ? {} : own.store.digests();
     respond({ id, kind: "judged", ...summary, worlds, digests, baselineRuns: sides.at(-1)!.cache });
   };
-  const preview = countCompleteSeeds(own) > 0 ? undefined : await runPreview(sides, recipeFor, signal);
+  const preview = countCompleteSeeds(own) > 0 ? undefined : await runPreview(sides, world, context, signal);
   if (preview !== undefined) send(preview, 0);
 
   let seedsShown = 0;
   const onProgress = (): void => {
     if (signal.aborted) return;
     const complete = Math.min(...sides.map(countCompleteSeeds));
-    if (complete > seedsShown) send(summarise(sides, complete, recipeFor), complete);
+    if (complete > seedsShown) send(summarise(sides, complete, context), complete);
     seedsShown = complete;
     const { arms, doneBySeed } = own.store.counts(own.plan.seeds);
     respond({ id, kind: "progress", done: doneBySeed.reduce((sum, done) => sum + done) / (arms * seeds) });
@@ -123,16 +134,25 @@ function buildWorldOrRefuse({ opened, request }: StudyPlan): WorldSpec {
   }
 }
 
+/** "a sample every 10 min", or the shortest and the longest interval. */
+function describeSampling({ nodes }: WorldSpec): readonly string[] {
+  const periodsUs = nodes
+    .flatMap(({ sensor }) => (sensor && !sensor.traffic ? sensor.periodUs : []))
+    .sort((a, b) => a - b);
+  const ends = [...new Set([...periodsUs.slice(0, 1), ...periodsUs.slice(-1)].map((us) => duration(us / US_PER_S)))];
+  return ends.length === 0 ? [] : [`a sample every ${ends.join(" to ")}`];
+}
+
 /**
  * Simulates the start of the first run. Skipped if the run is short or cannot be shortened, has faults (which the start may miss), or has a
  * written warm-up (which is not measured). A derived one shrinks with the run.
  */
 async function runPreview(
   sides: readonly Side[],
-  recipeFor: RecipeFor,
+  { durationUs, warmupUs, nodes, faults }: WorldSpec,
+  context: SummaryContext,
   signal: AbortSignal,
 ): Promise<ComparisonSummary | undefined> {
-  const { durationUs, warmupUs, nodes, faults } = buildWorldOrRefuse(sides[0].plan);
   const samples = sumBy(nodes, ({ sensor }) => sensor?.count ?? 0);
   const hasFixedWarmup = sides[0].plan.opened.scenario.written.warmup !== undefined && warmupUs !== undefined;
   if (faults !== undefined || hasFixedWarmup || samples < 2 * PREVIEW_SAMPLES) return undefined;
@@ -145,14 +165,18 @@ async function runPreview(
     const { study, isWhole } = await runStudy(plan, { store, executor: localExecutor(spec.files), signal });
     if (!isWhole || study.failures.length > 0) return undefined;
   }
-  return summarise(shorter, 1, recipeFor);
+  return summarise(shorter, 1, context);
 }
 
 /**
  * Returns what `sweep` prints first for this many seeds, with the changes against the baseline.
  * @throws {Refusal} if every simulation failed
  */
-function summarise([own, baseline]: readonly Side[], seeds: number, recipeFor: RecipeFor): ComparisonSummary {
+function summarise(
+  [own, baseline]: readonly Side[],
+  seeds: number,
+  { recipeFor, sampling }: SummaryContext,
+): ComparisonSummary {
   const before = baseline && readStudy(baseline, seeds);
   const written = readStudy(own, seeds);
   const study = before ? showingChangedAlarms(written, before) : written;
@@ -163,15 +187,20 @@ function summarise([own, baseline]: readonly Side[], seeds: number, recipeFor: R
   if (summary === undefined) throw new Refusal(study.failures.slice(0, 1));
   const compared = before ? withChanges(summary, layOutSummary(decision, comparison), decision, before) : summary;
   const { tables, footnote } = toShortForm({ ...answer, tables: [compared] });
+  const expected = studyExpectationLines(evaluateExpectations(study), new SettingNames(study), study);
+  const conclusion = conclusionLines({ ...answer, sections: section("expectations", "Expectations", expected) });
   const best = factorGroups(study, decision, primaryMetric(study))[0]?.best ?? [];
   const rowIds = tables[0].groups.flatMap(({ rows }) => rows.map(({ id }) => id));
   const inTableOrder = best.toSorted((a, b) => rowIds.indexOf(a.arm.protocol) - rowIds.indexOf(b.arm.protocol));
   return {
     ...recipeFor(study.show === written.show ? undefined : study.show),
-    site: [`${answer.facts.join(", ")}.`, answer.limits ?? []].flat().join(" "),
+    site: [`${answer.facts.toSpliced(1, 0, ...sampling).join(", ")}.`, answer.limits ?? []].flat().join(" "),
     table: tables[0],
     footnote,
-    warnings: answer.warnings,
+    sentences: Object.values(conclusion).flat().filter(Boolean),
+    meanings: explainColumns(tables.slice(0, 1)),
+    // The page has no folder whose cell a command could repeat.
+    warnings: answer.warnings.map((warning) => warning.replaceAll(/--cell \d+ --seed[ =]/g, "seed ")),
     derived: derivedLines(study.derived),
     scenes: inTableOrder.flatMap((summary) => {
       const scene = summary.missed?.missed

@@ -52,6 +52,9 @@ describe.skipIf(!hasChromium)(
       await page.getByText("Polling every 10 s instead of 20 s").waitFor();
       await page.getByText("24 h, 5 seeds.").waitFor();
       expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/3 → 3\.50/);
+      expect(await page.locator(".ask-sentences").innerText()).toMatch(/lasts longest on 5\sseeds/);
+      await page.getByText("What the columns mean").click();
+      expect(await page.getByText("how long it lasts").isVisible()).toBe(true);
       expect(await page.locator("img").count()).toBe(0);
       await page.getByRole("button", { name: "Watch an alarm that CoAP misses" }).click();
       expect(await page.evaluate("scenes.map(({ asked, protocols }) => [protocols, asked.set])")).toEqual([

@@ -30,6 +30,8 @@ export function fakeUpdate(asked: RunSpec, worlds: number): ComparisonUpdate {
       notes: [],
     },
     footnote: "",
+    sentences: [`<img src=x> lasts longest on ${worlds} seeds.`],
+    meanings: ["lifetime: how long it lasts."],
     warnings: [],
     derived: [],
     scenes: [{ label: "CoAP", scene: { asked, protocols: ["CoAP"] } }],

@@ -1,13 +1,15 @@
 /** The file and the command that a page offers for a comparison, against the comparison's own table. */
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { createAnswer } from "../../../../../reports/answer/answer.ts";
 import { answerMarkdown } from "../../../../../reports/answer/markdown.ts";
 import { listAdjustableSettings } from "../../../../../src/addons/browser/page/engine/adjustable-settings.ts";
 import { handleComparisonRequest } from "../../../../../src/addons/browser/page/engine/run-comparison.ts";
+import { called } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { sweepHere } from "../../../../support/threads-here.ts";
-import { readMarkdownTable, runOfferedCommand } from "../offered-command.ts";
+import { readMarkdownTable, runOfferedCommand, wordsOf } from "../offered-command.ts";
 
 sweepHere();
 
@@ -55,6 +57,44 @@ test.each([
 test("the command names the column that the page adds", async () => {
   expect((await compare(SITE, ["protocols.deadband.delta=22"])).command).toContain("show=");
   expect((await compare(SITE, [])).command).not.toContain("--set");
+});
+
+const COMPARED = `duration: 40 min
+warmup: 10 min
+nodes: { count: 2, placement: { kind: line, spacing: 10 m } }
+channel: { environment: ideal }
+radio: { kind: ieee802154, listening: lpl }
+battery: cr2032
+sensor: { kind: episodes, every: 30 s, episode: { every: 10 min, lasts: 1 min, magnitude: [15, 30] } }
+audience: { alarm: { outside: [40, 60] } }
+compare: { deadband: 6, only: [mqtt, mqtt-sn, resonance] }
+protocols: { mqtt-sn: { radio: { listening: sleepy-leaf } } }
+expect: [pdr > 1 %]
+`;
+
+test("a comparison has the terminal's sentences, its sampling interval, and a meaning for each column", async () => {
+  const { sentences, meanings, site, table, scenario, command } = await compare(COMPARED, []);
+  const [verb, name, ...flags] = wordsOf(command);
+  const { stdout } = await called(
+    verb,
+    temporary.write(name, scenario),
+    ...flags,
+    "--out",
+    join(temporary.folder, "out"),
+  );
+  const oneLine = (text: string) => text.replace(/\s+/g, " ").trim();
+  expect(oneLine(sentences.join(" "))).toBe(oneLine(stdout.split("\n\n").at(-1).split("Report:")[0]));
+  expect(sentences.join()).toContain("Resonance (filter)");
+  expect(site).toContain("every 30 s");
+  const explained = meanings.map((line) => line.split(":")[0]);
+  expect(explained).toEqual(["filter", ...table.columns.map(({ title }) => title), "lpl", "sleepy-leaf"]);
+});
+
+test("a warning about some seeds quotes no option of the command line", async () => {
+  const lossy = `${SITE.replace("count: 3", "count: 2")}faults: [{ kind: down, who: all, pick: 1, every: 30 min, for: 1 h }]\n`;
+  const { warnings } = await compare(lossy, []);
+  expect(warnings.join()).toMatch(/1 of 2 runs \(seed /);
+  expect(warnings.join()).not.toContain("--cell");
 });
 
 test("the panel learns which sections a page does not run", () => {

@@ -376,6 +376,8 @@ export interface LogDescription {
   readonly notes: readonly string[];
   /** One-line summary; absent for text logs. */
   readonly gist?: string;
+  /** The column or quantity that is read; absent for text logs. */
+  readonly quantity?: string;
   /** Number of sensors, if the log distinguishes them. */
   readonly sensors?: number;
 }

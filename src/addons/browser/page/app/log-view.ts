@@ -32,7 +32,12 @@ export function mountLogView(
   const presets = example?.presets ?? {};
   const summary = make("p", { role: "status", class: "log-gist" }, "Reading the log …");
   const errorLine = make("p", { role: "alert", class: "log-trouble" });
-  const { form, submit, deployment, advanced } = createForm(presets, readFields(log));
+  const stored = readFields(log);
+  const { form, submit, deployment, advanced } = createForm(presets, stored);
+  const typedValues = (): FormValues => ({ ...deployment.values, ...advanced.values });
+  /** The quantity that was read last, for which the alarm is meant. */
+  let alarmed = stored?.quantity;
+  const keepFields = (): void => writeFields(log, { ...typedValues(), quantity: alarmed });
   const formatFields = new FieldSet(LOG_FORMAT_FIELDS, presets);
   const showErrors = (problems: readonly string[]): void => {
     errorLine.textContent = problems.map(optionsToFieldNames).join(" ");
@@ -53,8 +58,16 @@ export function mountLogView(
     for (const [name, value = ""] of Object.entries(answers)) formatFields.set(name, value);
     inspect();
   };
-  const showSummary = ({ gist = "", sensors }: LogDescription): void => {
+  const showSummary = ({ gist = "", sensors, quantity }: LogDescription): void => {
     summary.textContent = gist;
+    const { alarm } = deployment.values;
+    const isOfAnother = alarm !== undefined && alarmed !== undefined && alarmed !== quantity;
+    if (isOfAnother) {
+      summary.append(` The alarm ${alarm} was for “${alarmed}”, and has been cleared.`);
+      deployment.set("alarm", "");
+    }
+    alarmed = quantity;
+    keepFields();
     deployment.setPlaceholder("nodes", sensors === undefined ? "such as 8" : `${sensors}, as in the log`);
     if (!form.hidden) return;
     form.hidden = false;
@@ -78,10 +91,9 @@ export function mountLogView(
     });
   };
   formatFields.element.addEventListener("change", inspect);
-  const typedValues = (): FormValues => ({ ...deployment.values, ...advanced.values });
   form.addEventListener("input", () => {
     advice.stop();
-    writeFields(log, typedValues());
+    keepFields();
   });
   form.addEventListener("submit", (event) => {
     event.preventDefault();

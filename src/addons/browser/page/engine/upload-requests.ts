@@ -107,6 +107,7 @@ function summarizeReadings(log: LogSummary): Omit<LogDescription, "text" | "note
   const column = sensors > 1 && log.node !== null ? ` The column read is “${value}”.` : "";
   return {
     gist: `${count(rows)} readings of ${subject} over ${span}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.${column}`,
+    quantity: metric ?? value,
     ...(sensors > 0 && { sensors }),
   };
 }

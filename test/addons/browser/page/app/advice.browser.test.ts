@@ -133,6 +133,8 @@ describe.skipIf(chromiumPath === undefined)("advice in a page", { timeout: 600_0
     await page.fill("[name=value]", "right");
     await page.press("[name=value]", "Tab");
     expect(await remains()).toBe(0);
+    await page.locator(".log-gist", { hasText: /right.*>20\.9.*left/ }).waitFor();
+    expect([await page.inputValue("[name=alarm]"), await page.inputValue("[name=nodes]")]).toEqual(["", "1"]);
   });
 
   it("has the typed fields again after a reload, for the same log only", async () => {
@@ -147,5 +149,15 @@ describe.skipIf(chromiumPath === undefined)("advice in a page", { timeout: 600_0
     await page.click(".log-questions button");
     await page.fill("[name=alarm]", "<19");
     expect([await alarmFor(LINES), await alarmFor(LINES.slice(0, 30))]).toEqual(["<19", ""]);
+    for (const [column, alarm] of [
+      ["left", "<19"],
+      ["right", ""],
+    ]) {
+      await alarmFor(LINES);
+      await page.selectOption("[name=ask-value]", column);
+      await page.click(".log-questions button");
+      await page.locator(".log-form").waitFor();
+      expect(await page.inputValue("[name=alarm]")).toBe(alarm);
+    }
   });
 });

@@ -58,11 +58,23 @@ export function writeDraft(source: DraftSource, changes: Draft): void {
   const kept = isEmpty ? [] : [{ ...source, simulated, typed, unmerged, discarded }];
   drafts = [...drafts.filter((draft) => !isOf(source, draft)), ...kept];
   tryStorage((storage) => storage.setItem(KEY, JSON.stringify(drafts)));
+  if (!isEmpty) writeOpenFiles([]);
 }
 
 /** The source of the text that was typed last, if any. */
 export function latestDraftSource(): DraftSource | undefined {
   return drafts.at(-1);
+}
+
+const OPEN_FILES_KEY = `${KEY} open files`;
+
+/** The names of the files that the page shows, unless a text has been edited since. A reload loses their contents. */
+export function readOpenFiles(): readonly string[] {
+  return tryStorage((storage) => JSON.parse(storage.getItem(OPEN_FILES_KEY) ?? "[]")) ?? [];
+}
+
+export function writeOpenFiles(names: readonly string[]): void {
+  tryStorage((storage) => storage.setItem(OPEN_FILES_KEY, JSON.stringify(names)));
 }
 
 type Fields = { readonly [name: string]: string | undefined };

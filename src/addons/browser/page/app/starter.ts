@@ -1,7 +1,7 @@
 /** Small bootstrap script of every page that embeds the simulator. The rest is unpacked on first use, so that the page loads quickly. */
 import type { EmbeddedScene } from "../../../../../reports/page/embedded-simulator.ts";
 import { button } from "../dom.ts";
-import { latestDraftSource } from "../drafts.ts";
+import { latestDraftSource, readOpenFiles } from "../drafts.ts";
 import { documentReady, readEmbeddedPart } from "../embedded-parts.ts";
 import { DEFAULT_SCENARIO_NAME, STARTER_PART } from "../messages.ts";
 import type { PageGlobals } from "./page-api.ts";
@@ -111,11 +111,16 @@ function setUp(section: HTMLElement): void {
   };
   addEventListener("hashchange", handleHash);
   handleHash();
-  if (!location.hash.startsWith("#ask=")) resumeEditing(section, withApi);
+  if (!location.hash.startsWith("#ask=")) resume(section, status, withApi);
 }
 
-/** After a reload, opens the editor again on the text that was typed last. */
-function resumeEditing(section: HTMLElement, withApi: WithApi): void {
+/** After a reload, asks for the files that were open, or else opens the editor again on the text that was typed last. */
+function resume(section: HTMLElement, status: HTMLElement, withApi: WithApi): void {
+  const names = readOpenFiles();
+  if (names.length > 0) {
+    status.textContent = `The page keeps no file through a reload. To go on, open ${names.join(" and ")} again.`;
+    return;
+  }
   const source = latestDraftSource();
   if (source === undefined) return;
   const fileView = section.querySelector<HTMLElement>(".log-shown");

@@ -2,7 +2,7 @@
 
 import { encodingWarnings } from "../../../../../models/data/table/invalid-bytes.ts";
 import { make } from "../dom.ts";
-import { type DraftSource, readDraft } from "../drafts.ts";
+import { type DraftSource, readDraft, writeOpenFiles } from "../drafts.ts";
 import { decodeUpload } from "../input-bytes.ts";
 import type { RunSpec, UploadedText } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";
@@ -34,6 +34,7 @@ export class UploadHandler {
 
   /** Removes the view of the open file. */
   close(): void {
+    writeOpenFiles([]);
     this.#prompt = undefined;
     this.#closeView();
     this.#closeView = () => {};
@@ -48,6 +49,7 @@ export class UploadHandler {
     const scenario = files.find(({ name }) => SCENARIO_EXTENSION.test(name));
     if (scenario === undefined && (await this.#prompt?.offer(files))) return "";
     const isCurrent = this.#takePlace(place);
+    writeOpenFiles(files.map(({ name }) => name));
     if (scenario === undefined) return await this.#openData(files, place, stagePlace, isCurrent);
     await this.#openScenario(scenario, files, place, stagePlace, isCurrent);
     return "";

@@ -117,6 +117,10 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
     await editor.fill("title: [unfinished");
     await press(page, "The temperature of a machine");
     await page.locator(".log-form").waitFor();
+    // The log cannot return, and the older text must not take its place.
+    await page.reload();
+    await page.locator(".live-said", { hasText: /open \S+\.csv again/ }).waitFor();
+    expect(await editor.count()).toBe(0);
     await press(page, "Write a scenario");
     await expectText(page, "title: [unfinished");
     await page.reload();

@@ -43,6 +43,11 @@ export interface RunSpec {
   readonly unlike?: string;
 }
 
+/** The name under which a scenario is saved. With changes it is another, so that their command cannot run the original by mistake. */
+export function savedName({ name = DEFAULT_SCENARIO_NAME, moved = 0 }: RunSpec): string {
+  return moved === 0 ? name : name.replace(/(?:-changed)?(\.\w+)$/, "-changed$1");
+}
+
 /** A change of the controls, as a scenario's overrides before and after it. */
 export type ControlChange = { readonly [when in "before" | "after"]: Pick<RunSpec, "scenario" | "set"> };
 
@@ -293,7 +298,7 @@ export interface AdviceView {
 export interface RepeatRecipe {
   /** The scenario's text, with all changes written into it. */
   readonly scenario: string;
-  /** Prints the finished table, once that text is saved under the scenario's name. */
+  /** Prints the finished table, once that text is saved under its {@link savedName}. */
   readonly command: string;
 }
 

@@ -5,16 +5,16 @@ import { decodeRuns, RUNS_PART } from "../../embed/stored-runs.ts";
 import { offerStoredRuns } from "../ask/comparison-scheduler.ts";
 import { documentReady, hasEmbeddedPart, readEmbeddedPart } from "../embedded-parts.ts";
 import { createEngine } from "../engine/client.ts";
-import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
+import type { RunSpec } from "../messages.ts";
 import { MissingFilesPrompt } from "./missing-files.ts";
 import type { PageGlobals, ReportPageApi } from "./page-api.ts";
 import { ScenarioStage } from "./scenario-stage.ts";
 import type { SplitView } from "./split-view.ts";
 
-const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")), {
-  name: DEFAULT_SCENARIO_NAME,
-  scenario: "",
-});
+/** A report's folder has its own scenario.yaml, which the page's command must not run by mistake. */
+const NAME = "what-if.yaml";
+
+const stage = new ScenarioStage(createEngine(readEmbeddedPart("engine")), { name: NAME, scenario: "" });
 /** The input files that the user has supplied, by the row of their scene, or "" for the page's own scenario. */
 const suppliedInputs = new Map<string, PageInputs["files"]>();
 
@@ -39,6 +39,7 @@ async function readSpec(container: HTMLElement, scene?: EmbeddedScene): Promise<
   const key = scene?.inputs ? scene.arm : "";
   if (!suppliedInputs.has(key)) suppliedInputs.set(key, await supplyInputs(inputs, container));
   return {
+    name: NAME,
     scenario,
     files: suppliedInputs.get(key)!,
     ...(protocols && { protocols }),

@@ -3,6 +3,7 @@
 import type { Editing } from "../ask/edit-panel.ts";
 import { type LinkPreview, previewSharedScenario } from "../ask/link-preview.ts";
 import { isShareLink } from "../ask/share-link.ts";
+import { make } from "../dom.ts";
 import type { DraftSource } from "../drafts.ts";
 import type { PageEngine } from "../engine/client.ts";
 import { DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
@@ -68,9 +69,15 @@ export class ScenarioStage {
   /** Previews the scenario in the page's URL. */
   readonly previewLink = (container: HTMLElement): void => {
     this.clear();
-    this.#preview = previewSharedScenario(container, this.engine, location.hash, (spec) => {
-      const linked = this.begin(container, spec);
+    this.#preview = previewSharedScenario(container, this.engine, location.hash, (spec, title) => {
+      const heading = make("h2", {}, title);
+      const onAccepted = (edited: string): void => {
+        clearShareLink();
+        heading.textContent = edited;
+      };
+      const linked = this.begin(container, spec, { onAccepted });
       if (document.querySelector("[data-live]") === null) linked.addOpenButtons();
+      container.prepend(heading, make("p", {}, `${spec.name ?? DEFAULT_SCENARIO_NAME}, from a link`));
       linked.show("watch");
       linked.show("ask");
     });

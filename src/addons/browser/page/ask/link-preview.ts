@@ -24,7 +24,7 @@ export function previewSharedScenario(
   container: HTMLElement,
   engine: Engine,
   hash: string,
-  onAccept: (spec: RunSpec) => void,
+  onAccept: (spec: RunSpec, title: string) => void,
 ): LinkPreview {
   addStyleSheet(WHAT_IF_STYLE);
   container.classList.add("ask");
@@ -51,7 +51,7 @@ export function previewSharedScenario(
     }
     acceptButton.addEventListener("click", () => {
       end();
-      onAccept(spec);
+      onAccept(spec, title.textContent);
     });
     const title = make("p", { class: "ask-headline" });
     const changed = make("p");

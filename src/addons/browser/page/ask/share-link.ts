@@ -14,6 +14,8 @@ const MAX_TEXT_BYTES = 262_144;
 /** Our choice: as many nodes as a page can draw, for a month. */
 const MAX_NODES = 2000;
 const MAX_DAYS = 31;
+/** A link's name is saved and quoted in a command, so a path or an option gives way to the default. */
+const FILE_NAME = /^[^-./\\\p{C}][^/\\\p{C}]{0,200}\.ya?ml$/iu;
 
 /** Whether `location.hash` carries a scenario. */
 export function isShareLink(hash: string): boolean {
@@ -32,9 +34,9 @@ export async function listForeignFiles({ files = {} }: RunSpec, read: ReadPageFi
 
 /** Returns the URL fragment for a scenario; `undefined` if it needs files that the page lacks, or is too long. */
 export async function encodeShareLink(spec: RunSpec, read: ReadPageFile): Promise<string | undefined> {
-  const { scenario, set = [], moved, seed, seeds, files = {} } = spec;
+  const { scenario, name, set = [], moved, seed, seeds, files = {} } = spec;
   const text = new TextEncoder().encode(
-    JSON.stringify({ scenario, set, moved, seed, seeds, files: Object.keys(files) }),
+    JSON.stringify({ scenario, name, set, moved, seed, seeds, files: Object.keys(files) }),
   );
   if (text.length > MAX_TEXT_BYTES || (await listForeignFiles(spec, read)).length > 0) return undefined;
   const packed = new Blob([text]).stream().pipeThrough(new CompressionStream(COMPRESSION));
@@ -85,7 +87,7 @@ async function readFiles(names: unknown, read: ReadPageFile): Promise<Pick<RunSp
 }
 
 function validateRunSpec(data: unknown): RunSpec | undefined {
-  const { scenario, set, moved = 0, seed, seeds } = data as { readonly [key: string]: unknown };
+  const { scenario, name, set, moved = 0, seed, seeds } = data as { readonly [key: string]: unknown };
   const isText = (field: unknown): field is string => typeof field === "string";
   if (!isText(scenario) || !Array.isArray(set) || !set.every(isText)) return undefined;
   if (seed !== undefined && !isText(seed)) return undefined;
@@ -93,6 +95,7 @@ function validateRunSpec(data: unknown): RunSpec | undefined {
   if (seeds !== undefined && !Number.isInteger(seeds)) return undefined;
   return {
     scenario,
+    ...(isText(name) && FILE_NAME.test(name) && { name }),
     set,
     ...(moved > 0 && { moved }),
     ...(seed !== undefined && { seed }),

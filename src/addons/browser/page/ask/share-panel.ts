@@ -2,7 +2,7 @@
 import { type Answer, createAnswer, listing, section } from "../../../../../reports/answer/answer.ts";
 import { COLUMNS_TITLE } from "../../../../../reports/page/html.ts";
 import { make, saveButton, setText } from "../dom.ts";
-import { type ComparisonSummary, DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
+import { type ComparisonSummary, DEFAULT_SCENARIO_NAME, type RunSpec, savedName } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";
 import { createFileButtons, createResultButtons } from "../result-files.ts";
 import { formatChanges } from "./change-text.ts";
@@ -24,7 +24,7 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
   /** Computed in advance: some browsers allow copying only during the click. */
   let link: string | undefined;
   const command = make("code");
-  const instructions = formatInstructions(name, Object.keys(files));
+  const instructions = make("p");
   const linkButton = copyButton("Copy a link", () => link!);
   const linkNote = make("p", { class: "ask-soft" });
   const digestList = make("pre", { tabindex: "0" });
@@ -36,21 +36,27 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
   const digestDetails = make("details", {}, make("summary", {}, "Digests of the first seed"), digestNote, digestList);
   const commandButton = copyButton("Copy", () => update!.command, command);
   const commandBox = make("div", { class: "command" }, make("pre", { tabindex: "0" }, command), commandButton);
-  const saveScenario = saveButton(name, () => update!.scenario);
+  let saveScenario = saveButton(name, () => update!.scenario);
   const copyScenario = copyButton("Copy the scenario", () => update!.scenario);
-  const resultButtons = createResultButtons(name, "results", () => toAnswer(state!, update!, name, instructions));
+  const resultButtons = createResultButtons(name, "results", () => toAnswer(state!, update!, instructions.textContent));
   const saving = make("p", { class: "ask-buttons" }, saveScenario, ...createFileButtons(files), ...resultButtons);
   const sharing = make(
     "details",
     {},
     make("summary", {}, "Reproduce in a terminal, or share"),
-    make("p", {}, instructions),
+    instructions,
     commandBox,
     digestDetails,
     make("p", { class: "ask-buttons" }, copyScenario, linkButton),
     linkNote,
   );
 
+  const showName = (saved: string): void => {
+    instructions.textContent = formatInstructions(saved, Object.keys(files));
+    const former = saveScenario;
+    saveScenario = saveButton(saved, () => update!.scenario);
+    former.replaceWith(saveScenario);
+  };
   const showLink = async (shown: WhatIfState) => {
     const fragment = await encodeShareLink(toRunSpec(shown), readPageFile);
     const foreign = fragment === undefined ? await listForeignFiles(baseline, readPageFile) : [];
@@ -63,6 +69,7 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
     element: make("div", { class: "ask-along" }, saving, sharing),
     show: (next, progress) => {
       update = progress.update;
+      if (next !== state) showName(savedName(toRunSpec(next)));
       const digests = Object.entries(update?.digests ?? {});
       digestDetails.hidden = digests.length === 0;
       digestList.textContent = digests.map((entry) => entry.join("  ")).join("\n");
@@ -80,7 +87,7 @@ const CHANGE_NOTE =
   "An arrow starts at the figure before the change. Ratios (×) to that figure are taken on each seed.";
 
 /** All that the panel shows, and what repeats it. */
-function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, instructions: string): Answer {
+function toAnswer(state: WhatIfState, update: ComparisonSummary, instructions: string): Answer {
   const { site, table, footnote, sentences, meanings, warnings, derived, command, scenario } = update;
   const changes = formatChanges(listChanges(state));
   return createAnswer({
@@ -98,7 +105,7 @@ function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, i
       ...section("derived", "Derived settings", derived),
       ...section("repeat", "Reproduce in a terminal", [instructions]),
       listing("command", "", [command]),
-      listing("scenario", name, [scenario]),
+      listing("scenario", savedName(toRunSpec(state)), [scenario]),
     ],
   });
 }

@@ -3,7 +3,7 @@
 import { formatCommand } from "../../../../platform/node/command.ts";
 import type { Scenario } from "../../../../scenario/resolved.ts";
 import { overridesWithoutTuning } from "../../../../scenario/tune/tune-defaults.ts";
-import type { RepeatRecipe, RunSpec } from "../messages.ts";
+import { type RepeatRecipe, type RunSpec, savedName } from "../messages.ts";
 import { openRunSpec, textWithOverrides } from "./open-spec.ts";
 
 /** The sections of a scenario that vary its settings. A page leaves them out, since its controls and its animation have one value for each. */
@@ -23,7 +23,7 @@ export function oneCellOverrides(scenario: Scenario): readonly string[] {
 export function prepareRecipe(spec: RunSpec, seeds: number): (show?: readonly string[]) => RepeatRecipe {
   const { set: _set, seed: _seed, ...rest } = spec;
   const scenario = textWithOverrides(spec);
-  const { opened, request } = openRunSpec({ ...rest, scenario });
+  const { opened, request } = openRunSpec({ ...rest, scenario, name: savedName(spec) });
   const omitted = [...oneCellOverrides(opened.scenario), ...overridesWithoutTuning(opened.scenario)];
   return (show) => {
     const set = [...omitted, ...(show === undefined ? [] : [`show=[${show.join(", ")}]`])];

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { parse } from "yaml";
+import { encodeShareLink } from "../../../../../src/addons/browser/page/ask/share-link.ts";
 import { called } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, openPage, overflowOf } from "../../../../reports/page/browser.ts";
@@ -235,6 +236,23 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
       await press(page, "Restore the edits");
       await expectText(page, text);
     }
+  });
+
+  it("shows a link's title and file name, and keeps them for the edited text", async () => {
+    const { page, editor } = await open();
+    const link = await encodeShareLink({ name: "cellar.yaml", scenario: SITE }, async () => undefined);
+    await page.evaluate((hash) => location.assign(hash), link);
+    await press(page, "Simulate it");
+    await page.getByRole("heading", { name: "My cellar" }).waitFor();
+    await page.getByRole("button", { name: "Save cellar.yaml" }).waitFor();
+    await page.getByRole("slider", { name: "number of sensors" }).press("ArrowRight");
+    await page.getByRole("button", { name: "Save cellar-changed.yaml" }).waitFor();
+    await press(page, "Edit the scenario");
+    await expectText(page, expect.stringContaining("My cellar"));
+    await editor.fill(SITE.replace("My cellar", "My attic"));
+    await press(page, "Simulate this text");
+    await page.getByRole("heading", { name: "My attic" }).waitFor();
+    await page.getByRole("button", { name: "Save cellar.yaml" }).waitFor();
   });
 
   it("moves the focus to the results, unless the user went on typing", async () => {

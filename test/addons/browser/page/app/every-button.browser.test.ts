@@ -158,7 +158,13 @@ describe.skipIf(chromiumPath === undefined)("every button", { timeout: 900_000 }
     ])("works in the use “%s”", async ([name, use, width]) => {
       const { page, complaints } = await open(pages[use], width);
       const pressed = await tryPage(page);
-      expect(pressed).toEqual(expect.arrayContaining([...USUAL, expect.stringContaining("PNG"), "Save scenario.yaml"]));
+      expect(pressed).toEqual(
+        expect.arrayContaining([
+          ...USUAL,
+          expect.stringContaining("PNG"),
+          expect.stringMatching(/^Save what-if.*\.yaml$/),
+        ]),
+      );
       if (name === "sweep") expect(pressed.filter((label) => SCENE.test(label)).length).toBeGreaterThanOrEqual(4);
       expect(complaints).toEqual([]);
     });

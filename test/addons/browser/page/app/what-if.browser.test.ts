@@ -128,6 +128,8 @@ describe.skipIf(chromiumPath === undefined).each(CASES)("What if? with %s", (_, 
       .toBe(digests.join("\n"));
     // Digests cover neither lifetimes nor texts.
     const saved = await expectFiguresOfCommand();
+    // The report's folder has no file of that name.
+    expect(await page.textContent(".ask-along code")).toContain("sweep what-if-changed.yaml");
     const inPage = (...args: unknown[]) => page.evaluate<RunResult>(`resonance.run(...${JSON.stringify(args)})`);
     expect((await inPage(saved)).protocols).toEqual(expected.protocols);
     expect(await inPage(scenario, { set })).toEqual(expected);

@@ -69,3 +69,11 @@ describe("share links", () => {
     expect(checkLinkLimits({ ...usual, durationUs: 40 * 86_400_000_000 })).toMatch(/40 days/);
   });
 });
+
+test("a link keeps a file's name, but no path or option", async () => {
+  const noFile = async () => undefined;
+  const nameAfter = async (name: string) =>
+    (await decodeShareLink(await encodeShareLink({ name, scenario: "title: a" }, noFile), noFile)).name;
+  const names = ["my site.yaml", "../site.yaml", "--out.yaml", "site.html"];
+  expect(await Promise.all(names.map(nameAfter))).toEqual(["my site.yaml", undefined, undefined, undefined]);
+});

@@ -79,7 +79,7 @@ export function showingChangedAlarms(study: Study, baseline: Study): Study {
         before.protocol === arm.protocol && !hasSameValues(arm, before, { quantity: { metric: MISSED_ALARMS } }),
     );
   return isMeasuredIn(study.arms, ALARM_DELAY) && study.arms.some(isChanged)
-    ? { ...study, show: [...(study.show ?? []), MISSED_ALARMS] }
+    ? { ...study, show: [...new Set([...(study.show ?? []), MISSED_ALARMS])] }
     : study;
 }
 

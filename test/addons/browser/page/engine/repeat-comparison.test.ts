@@ -56,6 +56,8 @@ test.each([
 
 test("the command names the column that the page adds", async () => {
   expect((await compare(SITE, ["protocols.deadband.delta=22"])).command).toContain("show=");
+  const shown = await compare(`${SITE}show: [missed alarms]`, ["protocols.deadband.delta=22"]);
+  expect(shown.command.match(/missedAlarms/g)).toHaveLength(1);
   expect((await compare(SITE, [])).command).not.toContain("--set");
 });
 

@@ -81,7 +81,7 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
     const selected = await editor.evaluate(({ value, selectionStart, selectionEnd }) =>
       value.slice(selectionStart, selectionEnd),
     );
-    expect(selected).toMatch(/^(radio|sensor):/);
+    expect(selected).toMatch(/^radio:/);
     // The numbers belong to a copy of the text, which must be as high as the field's own.
     const [own, copy, first, second] = await editor.evaluate((field) => {
       const lines = field.previousElementSibling;

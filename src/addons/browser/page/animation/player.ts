@@ -11,7 +11,7 @@ import { formatClock, formatPlayhead, setTimeBase } from "./format.ts";
 import { LayoutEditor } from "./layout-editor.ts";
 import { Legend } from "./legend.ts";
 import { NodeInspector } from "./node-inspector.ts";
-import { defaultPlaybackSpeed, PLAYBACK_SPEEDS, Playhead, SLOW_MOTION } from "./playhead.ts";
+import { defaultPlaybackSpeed, PLAYBACK_SPEEDS, Playhead } from "./playhead.ts";
 import { ProtocolPanel } from "./protocol-panel.ts";
 import { Recording } from "./recording.ts";
 import { type RecordingSession, startRecording } from "./recording-session.ts";
@@ -272,7 +272,8 @@ export class AnimationPlayer {
     if (this.#wasPlaying !== undefined) this.#recordAll(this.#panels[0].recording.window.fromUs);
     this.#wasPlaying = undefined;
     if (isPlaying && this.#playhead.atUs >= this.#site.durationUs) this.#playhead.atUs = this.#site.warmupUs ?? 0;
-    this.#playhead.isPlaying = isPlaying;
+    if (isPlaying) this.#playhead.play();
+    else this.#playhead.isPlaying = false;
     this.#focus.stopWaiting();
     this.#invalidate();
   }
@@ -289,12 +290,11 @@ export class AnimationPlayer {
     this.#invalidate();
   }
 
-  /** Steps to the next message or alarm in slow motion, to show single hops. */
+  /** Steps to the next message or alarm. */
   #step(): void {
     const { atUs } = this.#playhead;
     const nextUs = Math.min(...this.#panels.map(({ recording }) => recording.nextAfter(atUs)));
-    this.#playhead.speed = SLOW_MOTION;
-    this.#playhead.isPlaying = false;
+    this.#playhead.pauseForStep();
     this.#seek(nextUs < Infinity ? nextUs + this.#playhead.glowUs / 3 : atUs);
   }
 

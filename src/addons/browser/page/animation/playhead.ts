@@ -20,7 +20,7 @@ export const PLAYBACK_SPEEDS: readonly Speed[] = [
   { label: "600 ×", factor: () => 600 },
   { label: "all in 20 s", factor: (durationUs) => Math.max(1, durationUs / US_PER_MS / WHOLE_RUN_MS) },
 ];
-export const SLOW_MOTION = 0;
+const SLOW_MOTION = 0;
 const REAL_TIME = 1;
 const DEFAULT_SPEED_CANDIDATES = [2, 3, 4] as const;
 
@@ -55,6 +55,8 @@ export class Playhead {
   /** End of the real-time close-up. */
   #closeUpEndUs = Infinity;
   #speedAfter: number;
+  /** Set from a step until playing resumes. */
+  #speedBeforeStep: number | undefined;
   #isBuffering = true;
 
   /** @param defaultSpeed index into {@link PLAYBACK_SPEEDS} */
@@ -72,6 +74,21 @@ export class Playhead {
   set speed(speed: number) {
     this.#speed = speed;
     this.#closeUpEndUs = Infinity;
+    this.#speedBeforeStep = undefined;
+  }
+
+  /** Pauses in slow motion, which shows single hops. */
+  pauseForStep(): void {
+    const before = this.#speedBeforeStep ?? (this.#closeUpEndUs < Infinity ? this.#speedAfter : this.#speed);
+    this.speed = SLOW_MOTION;
+    this.#speedBeforeStep = before;
+    this.isPlaying = false;
+  }
+
+  /** Plays, at the speed from before any steps. */
+  play(): void {
+    if (this.#speedBeforeStep !== undefined) this.speed = this.#speedBeforeStep;
+    this.isPlaying = true;
   }
 
   get factor(): number {

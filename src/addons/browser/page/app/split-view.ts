@@ -218,7 +218,8 @@ export class SplitView {
 
   #scrollTo(pane: PaneId): void {
     const { section, title } = this.#panes[pane];
-    section.scrollIntoView({ block: "start" });
+    // The animation is sticky, and would move along with the scrolling.
+    (pane === "watch" ? this.#grid : section).scrollIntoView({ block: "start" });
     title.focus({ preventScroll: true });
   }
 

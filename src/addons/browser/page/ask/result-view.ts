@@ -62,7 +62,7 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
   const derived = createFoldedList();
   const panel = make(
     "section",
-    { class: "ask-panel" },
+    { class: "ask-panel", tabindex: "-1", "aria-label": "Result" },
     errorLine,
     liveRegion,
     origin,

@@ -116,7 +116,11 @@ function startPanel(
     view.follow(setting);
     change(withStep(state, setting, step));
   });
-  const undoButton = button("Undo all changes", () => change(baseline));
+  const undoButton = button("Undo all changes", () => {
+    change(baseline);
+    // The button hides itself, and would take the focus with it.
+    view.element.focus({ preventScroll: true });
+  });
 
   const show = () => {
     const now = scheduler.progressFor(toRunSpec(state));

@@ -92,8 +92,15 @@ describe.skipIf(!hasChromium)(
       const paused = await framesSent();
       await page.waitForTimeout(300);
       expect(await framesSent()).toBe(paused);
+      const speed = () => page.getByLabel("Speed").inputValue();
+      const earlier = await speed();
       await page.getByRole("button", { name: "Step" }).press("Enter");
       await eventually(() => framesSent()).toBe(paused + 1);
+      expect(await speed()).not.toBe(earlier);
+      await page.getByRole("button", { name: "Step" }).press("Enter");
+      await page.getByRole("button", { name: "Play" }).press("Enter");
+      await eventually(speed).toBe(earlier);
+      await page.getByRole("button", { name: "Pause" }).press("Enter");
     });
 
     it("seeks to a missed alarm, and replays it with other settings", async () => {

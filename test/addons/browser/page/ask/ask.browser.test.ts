@@ -68,7 +68,8 @@ describe.skipIf(!hasChromium)(
       await page.getByLabel("battery").selectOption("CR2450");
       await page.getByText(/this cannot be simulated\..*No such battery\./).waitFor();
       expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/3\.50/);
-      await page.getByRole("button", { name: "Undo all changes" }).click();
+      await page.getByRole("button", { name: "Undo all changes" }).press("Enter");
+      expect(await page.locator(".ask-panel:focus").count()).toBe(1);
       await expect.poll(() => page.getByRole("row", { name: /CoAP/ }).textContent()).toBe("CoAP3");
       await page.close();
     });

@@ -32,10 +32,14 @@ export function dataFigure(picture: PageChart, { file, table, label, leftOut, mo
 
 /** A download link for the table, or the name of its file if it is too large. */
 export function dataLink(file: string, table: CsvTable, label = "Save the data as CSV"): Html {
-  const csv = formatCsv(table).toWellFormed();
+  return csvLink(file, formatCsv(table), label) ?? html`The data is in the file data/${file}.`;
+}
+
+/** A download link that embeds a CSV text; `undefined` if that is too large. */
+export function csvLink(file: string, csv: string, label: string): Html | undefined {
   return csv.length > DATA_MAX
-    ? html`The data is in the file data/${file}.`
-    : html`<a href="${dataUrl(csv)}" download="${file}">${label}</a>`;
+    ? undefined
+    : html`<a href="${dataUrl(csv.toWellFormed())}" download="${file}">${label}</a>`;
 }
 
 /** Encodes CSV as a data URL; encodeURI leaves "#", which would end it. */

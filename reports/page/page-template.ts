@@ -3,7 +3,7 @@
 import { buildContentSecurityPolicy } from "./content-security-policy.ts";
 import { VIEW_CONTROLS } from "./controls.ts";
 import { type PageSimulator, simulatorData } from "./embedded-simulator.ts";
-import { embeddedJson, folded, Html, html, line, pageStart, renderInlineCode } from "./html.ts";
+import { embeddedJson, folded, Html, html, keepUnitsTogether, line, pageStart, renderInlineCode } from "./html.ts";
 import { PAGE_SCRIPTS } from "./scripts.ts";
 import { STYLE } from "./style.ts";
 
@@ -32,7 +32,7 @@ export function renderInteractivePage({ title, facts, about, main, chartData, si
 <body>
 <a class="skip" href="#main">Skip to the result</a>
 <header>
-<p class="facts">${facts.map(line).join(" · ")}</p>
+<p class="facts">${keepUnitsTogether(facts.map(line).join(" · "))}</p>
 <h1 dir="auto">${heading}</h1>
 ${about.trim() === "" ? "" : folded("About this scenario", html`<p class="about" dir="auto">${renderInlineCode(about)}</p>`)}
 ${VIEW_CONTROLS}</header>

@@ -259,7 +259,11 @@ html{font-size:9.5pt}
 body{max-width:none;padding:0}
 p,li,.headline{max-width:none}
 dl.glossary{grid-template-columns:max-content 1fr}
-.controls,.theme,.save,.live,.skip,.tip,.vega-bindings,.data,.confidence a,button{display:none!important}
+.controls,.theme,.save,.skip,.tip,.vega-bindings,.data,.confidence a,button{display:none!important}
+.live:not(:has(.live-ask:not([hidden]))),.live-choices,.live-watch,.live-edit{display:none!important}
+main:has(.live-ask:not([hidden])){display:flex;flex-direction:column}
+.live{order:1}
+.table-notes{break-before:avoid}
 :root:not([data-print=all]) :is(.rest,.part details:not([open]),.part:not(:has(>:not(h2,.rest,details)))){display:none}
 .vega-bindings:has(select){display:flex!important}
 .vega-bindings select{appearance:none;border:0;padding:0}

@@ -259,8 +259,10 @@
     /** @type {HTMLDetailsElement[]} */
     let folded = [];
     addEventListener("beforeprint", () => {
-      if (document.documentElement.dataset.print === "all")
-        folded = [.../** @type {NodeListOf<HTMLDetailsElement>} */ (document.querySelectorAll("details:not([open])"))];
+      // The answer is quoted with its scenario, and with what explains its tables.
+      const parts = document.documentElement.dataset.print === "all" ? "body" : ":is(header, .columns, .ask-panel)";
+      const closed = document.querySelectorAll(`${parts} details:not([open])`);
+      folded = [.../** @type {NodeListOf<HTMLDetailsElement>} */ (closed)];
       for (const details of folded) details.open = true;
       isPrinting = true;
       for (const drawing of drawings.charts) if (isPrinted(drawing)) draw(drawing);

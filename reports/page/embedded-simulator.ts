@@ -1,9 +1,9 @@
 /** The simulator embedded in a page, compressed until first use. */
-import { embeddedJson, Html, html } from "./html.ts";
+import { embeddedJson, Html, html, line } from "./html.ts";
 
-/** A replayable run in which a protocol of the page's tables missed an alarm. */
+/** A replayable run: one in which a protocol of the page's tables missed an alarm, or the first of a sweep's cell. */
 export interface PageScene {
-  /** ID of the table row. */
+  /** ID of the table row; for a cell, of its first. */
   readonly arm: string;
   readonly seed: string;
   /** Overrides of the written scenario, in `--set` syntax. They replace those of the page's own run. */
@@ -36,7 +36,12 @@ export interface PageSimulator {
   readonly data: PageScenario;
   /** Runs that the page's tables link to. */
   readonly scenes: readonly EmbeddedScene[];
+  /** A sweep's cells, from which a reader can choose. */
+  readonly cells: readonly EmbeddedScene[];
 }
+
+/** The most cells that a page offers, since it embeds a scenario for each. Our choice. */
+export const CELLS_MAX = 100;
 
 /** The most seeds that "What if?" compares: as many as a user waits for. Our choice. */
 export const WHAT_IF_SEEDS_MAX = 20;
@@ -63,9 +68,16 @@ export function simulatorSection(simulator: PageSimulator | string | undefined):
   if (simulator === undefined) return html``;
   if (typeof simulator === "string") return html`<p class="without-simulator">${simulator}</p>`;
   return html`<section id="live" class="live" aria-label="Try it here" hidden>
-<p class="live-choices"><button type="button" data-live="watch">Watch the network</button> <button type="button" data-live="ask">Ask “what if?”</button> <button type="button" data-live="edit">Edit the scenario</button>
+<p class="live-choices"><button type="button" data-live="watch">Watch the network</button> <button type="button" data-live="ask">Ask “what if?”</button> <button type="button" data-live="edit">Edit the scenario</button>${cellChoice(simulator)}
 <small>This page holds the simulator. It runs in this browser, and nothing leaves this machine. ${describeEmbeddedFiles(simulator.data)}</small></p>
 <p class="live-said" role="status"></p><div class="live-place"></div></section>`;
+}
+
+function cellChoice({ cells, data }: PageSimulator): Html {
+  if (cells.length < 2) return html``;
+  const options = cells.map(({ cell = "" }, at) => html`<option value="${String(at)}">${line(cell)}</option>`);
+  const label = cells.length < CELLS_MAX ? "Cell" : `Cell (of the first ${CELLS_MAX})`;
+  return html` <label>${label} <select id="live-cell" autocomplete="off"><option value="" hidden>${line(data.cell ?? "")}</option>${options}</select></label>`;
 }
 
 function describeEmbeddedFiles({ files, missing }: PageScenario): string {
@@ -86,7 +98,8 @@ export function packedParts(packed: PageSimulator["packed"]): readonly Html[] {
 }
 
 /** Renders the compressed scripts and their input as inert script elements. */
-export function simulatorData({ packed, data, scenes }: PageSimulator): Html {
+export function simulatorData({ packed, data, scenes, cells }: PageSimulator): Html {
   return html`${packedParts(packed)}<script type="application/json" id="live-scenes">${embeddedJson(scenes)}</script>
+<script type="application/json" id="live-cells">${embeddedJson(cells)}</script>
 <script type="application/json" id="live-data">${embeddedJson(data)}</script>`;
 }

@@ -94,6 +94,8 @@ details>.scroll{margin-top:.5rem}
 .controls[hidden],.theme[hidden]{display:none}
 .live-choices{display:flex;flex-wrap:wrap;gap:.6rem;align-items:center;max-width:none;margin:.8rem 0}
 .live-choices small{flex:1 1 20rem;line-height:1.35}
+.live-choices label,.live-choices select{min-width:0;max-width:100%}
+.live-choices select{padding-block:.45rem}
 .live-said{margin:0}
 .live-choices button{font-size:1rem;color:var(--ink);border-color:var(--soft-ink);padding:.45rem 1rem;max-width:none}
 .without-simulator{color:var(--soft-ink);font-size:.9rem;max-width:none}

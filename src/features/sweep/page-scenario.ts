@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { WHAT_IF_SEEDS_MAX } from "../../../reports/page/embedded-simulator.ts";
+import { CELLS_MAX, WHAT_IF_SEEDS_MAX } from "../../../reports/page/embedded-simulator.ts";
 import type { ReportScenario } from "../../addons/addon.ts";
 import { ScenarioLoader } from "../../loader/load.ts";
 import { readInputFile } from "../../platform/node/scenario-file.ts";
@@ -36,6 +36,8 @@ export interface EmbeddedLogs {
   readonly copies?: CopyList | undefined;
 }
 
+type Row = Pick<ArmSummary, "arm">;
+
 /** Builds the page's scenario, with the first seed and the headline's settings; `undefined` if the folder has none. */
 export async function studyPageScenario(
   folder: string,
@@ -50,14 +52,17 @@ export async function studyPageScenario(
   const inSweep = (cellSet: readonly string[]) => [...cellSet, ...sharedWarmup(study, text, file, cellSet)];
   const arms = animation?.arms ?? chosen.map(({ arm }) => arm);
   const best = sites.flatMap((site) => site.best);
+  const cells = listCells(sites);
   const vectors = tryRead(() => readFileSync(join(folder, VECTORS_FILE), "utf8"));
   const stored = copies ?? (vectors === undefined ? undefined : await loadCopies(folder));
   const written: PageSettings = {
     text,
     request: { file, set: inSweep(set), seed: study.seeds[0] },
     overridesOf(shown) {
-      const others = sites.find((site) => site.best.includes(shown[0]))!.best;
-      const isShown = ({ arm }: ArmSummary) => shown.some((row) => row.arm.protocol === arm.protocol);
+      const others = sites.find(({ best, arms }) =>
+        [...best.map(({ arm }) => arm), ...arms].includes(shown[0].arm),
+      )!.best;
+      const isShown = ({ arm }: Row) => shown.some((row) => row.arm.protocol === arm.protocol);
       return inSweep([
         ...(study.set ?? []),
         ...chosenRunOverrides([...shown, ...others.filter((row) => !isShown(row))]),
@@ -66,8 +71,10 @@ export async function studyPageScenario(
   };
   // What another version left out may have another meaning today, or be asked for.
   const { overridesOf, ...scenario } =
-    study.version === VERSION || arms.length === 0 ? written : await asStored(folder, study, written, arms, best);
-  const sceneSettings = (rows: readonly ArmSummary[]) => {
+    study.version === VERSION || arms.length === 0
+      ? written
+      : await asStored(folder, study, written, arms, [...best, ...cells.flat()]);
+  const sceneSettings = (rows: readonly Row[]) => {
     const shown = rows.map(({ arm }) => arm);
     return { set: overridesOf(rows), ...nameCell(study, shown) };
   };
@@ -85,7 +92,15 @@ export async function studyPageScenario(
     sweep: { seeds: study.seeds.length, ...nameCell(study, arms) },
     runs: await loadCurrentRuns(folder, study, arms, study.seeds.slice(0, WHAT_IF_SEEDS_MAX)),
     scenes: best.flatMap((summary) => findMissedAlarmScene(summary, best, study.seeds, sceneSettings) ?? []),
+    cells: cells.map((rows) => ({ arm: rows[0].arm.id, seed: study.seeds[0], protocols: [], ...sceneSettings(rows) })),
   };
+}
+
+/** The rows of each of the first cells; none unless there is a choice. */
+function listCells(sites: StudyView["sites"]): readonly (readonly Row[])[] {
+  const rows = sites.flatMap(({ arms }) => arms.flatMap((arm) => (arm.cell === undefined ? [] : { arm })));
+  const cells = [...Map.groupBy(rows, ({ arm }) => arm.cell!)].sort(([a], [b]) => a - b);
+  return cells.length < 2 ? [] : cells.slice(0, CELLS_MAX).map(([, own]) => own);
 }
 
 /** The swept values of some arms, in the words of the page's tables; nothing if they have none. */
@@ -107,7 +122,7 @@ function sharedWarmup({ derived = [] }: Study, text: string, file: string, set: 
 
 interface PageSettings extends Pick<ReportScenario, "text" | "request"> {
   /** Turns that text into the scenario of some rows. */
-  readonly overridesOf: (rows: readonly ArmSummary[]) => readonly string[];
+  readonly overridesOf: (rows: readonly Row[]) => readonly string[];
 }
 
 /** The settings that change no run, and that the store therefore lacks. */
@@ -122,7 +137,7 @@ async function asStored(
   study: Study,
   { text, request }: PageSettings,
   arms: readonly Arm[],
-  rows: readonly ArmSummary[],
+  rows: readonly Row[],
 ): Promise<PageSettings> {
   const settingsOf = await loadStoredSettings(folder, study, [...arms, ...rows.map(({ arm }) => arm)]);
   const written = new ScenarioLoader(text, { file: request.file, set: study.set ?? [] }).raw();

@@ -68,7 +68,7 @@ function embedScene(
 
 /** The simulator with its scenario, or the reason why there is none; `undefined` if this version cannot read the scenario. */
 export async function simulator(source: ReportScenario): Promise<PageSimulator | string | undefined> {
-  const { text, request, textOf, protocols = [], scenes } = source;
+  const { text, request, textOf, protocols = [], scenes, cells = [] } = source;
   if (hasUserCode(text, request.set)) return USER_CODE_NOTICE;
   let hasSet = false;
   const paths: string[] = [];
@@ -94,6 +94,7 @@ export async function simulator(source: ReportScenario): Promise<PageSimulator |
     packed: { ...results.packed, ...packRuns(data, source.runs) },
     data,
     scenes: scenes.flatMap((scene) => embedScene(scene, source, scenario, paths)),
+    cells: cells.flatMap((cell) => embedScene(cell, source, scenario, paths)),
   };
 }
 

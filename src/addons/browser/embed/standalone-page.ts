@@ -68,7 +68,7 @@ button.log-go{background:var(--c0);border-color:var(--c0);color:var(--background
 
 /** Renders the complete page. */
 export function renderStandalonePage(
-  { starter, hashes, packed }: Omit<PageSimulator, "data" | "scenes">,
+  { starter, hashes, packed }: Omit<PageSimulator, "data" | "scenes" | "cells">,
   examples: readonly ExampleWithFiles[],
 ): string {
   const buttons = examples.map(

@@ -67,5 +67,9 @@ const live: ReportPageApi = {
     const asked = { ...(await readSpec(container, scene)), seed: scene.seed };
     (await currentView(container)).watch({ asked, protocols: scene.protocols });
   },
+  showCell: async (cell, container) => {
+    const spec = await readSpec(container, cell);
+    (stage.view ?? stage.begin(container, spec)).restart(spec);
+  },
 };
 Object.assign(globalThis, { resonanceLive: live } as Partial<PageGlobals>);

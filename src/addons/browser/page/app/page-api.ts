@@ -18,6 +18,8 @@ export interface ReportPageApi extends PageApi {
   readonly show: (part: PaneId, place: HTMLElement) => Promise<void>;
   /** Opens the animation at a missed alarm. */
   readonly watch: (scene: EmbeddedScene, place: HTMLElement) => Promise<void>;
+  /** Starts again from another cell of the sweep. */
+  readonly showCell: (cell: EmbeddedScene, place: HTMLElement) => Promise<void>;
 }
 
 export interface StandalonePageApi extends PageApi {

@@ -67,7 +67,7 @@ export class SplitView {
     this.#container = place;
     this.#editor = new EditPanel(engine, spec, editing, {
       currentSpec: () => this.#whatIf?.currentSpec() ?? this.#currentSpec,
-      restart: (edited) => this.#restart(edited),
+      restart: (edited) => this.restart(edited),
       reveal: () => this.#scrollTo("ask"),
     });
     this.defaultSpec = spec;
@@ -180,7 +180,7 @@ export class SplitView {
   }
 
   /** Starts the animation and the what-if panel again from another scenario. */
-  #restart(spec: RunSpec): void {
+  restart(spec: RunSpec): void {
     const isAnimated = this.#animation !== undefined || this.#whatIf === undefined;
     this.#animation?.();
     this.#animation = undefined;

@@ -102,6 +102,14 @@ function setUp(section: HTMLElement): void {
     const part = target instanceof HTMLElement ? (target.dataset.live as PaneId | undefined) : undefined;
     if (part !== undefined) void withApi((live, place) => live.show(part, place));
   });
+  const cellChoice = section.querySelector<HTMLSelectElement>("#live-cell");
+  cellChoice?.addEventListener("change", () =>
+    withApi(async (live, place) => {
+      await documentReady;
+      const cells = JSON.parse(document.getElementById("live-cells")!.textContent) as readonly EmbeddedScene[];
+      await live.showCell(cells[Number(cellChoice.value)], place);
+    }),
+  );
   setUpUploads(section, status, withApi);
   void documentReady.then(() => addWatchButtons(withApi));
   const handleHash = (): void => {

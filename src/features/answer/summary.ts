@@ -176,7 +176,9 @@ function asDetail(table: Table, decision: Decision): Table {
     ? "All settings of the grid; one qualifies if its intervals lie within the limits"
     : hasChoice(decision)
       ? "All simulated settings"
-      : "Pairwise ratios";
+      : table.groups.some(({ rows }) => rows.some(({ isRatio }) => isRatio))
+        ? "Pairwise ratios"
+        : "Main metrics";
   return { ...table, caption: table.caption || caption, isDetail: true };
 }
 

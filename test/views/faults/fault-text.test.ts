@@ -21,10 +21,12 @@ const reportOf = (gateway, rival, relayLoss) => ({
 
 it("a fault's summary gives missed alarms, late alarms, recovery time and battery cost, in that order", () => {
   expect(faultSentences(reportOf(impact({ missed: 0 }), impact({ heardAgainS: 3100 })))).toEqual([
-    "Gateway down for 1 h, 6 ×: MQTT hears 2 alarms late; all back in 3 min; 6 h of battery each.",
+    "In 6 gateway outages of 1 h, MQTT hears 2 alarms late.",
+    "After each gateway outage, MQTT recovers within 3 min, and has lost 6 h of battery life.",
   ]);
   expect(faultSentences(reportOf(impact({ energyS: 0 }), impact({ heardAgainS: 3100 })))).toEqual([
-    "Gateway down for 1 h, 6 ×: MQTT misses 1 alarm, 2 late; all back in 3 min (Resonance: 52 min).",
+    "In 6 gateway outages of 1 h, MQTT misses 1 alarm and hears 2 late.",
+    "After each gateway outage, MQTT recovers within 3 min (Resonance: 52 min).",
   ]);
 });
 
@@ -37,7 +39,7 @@ it("the notes and sentences state the limits of what was simulated", () => {
   expect(notes(reportOf(impact()))).toMatch(untested);
   expect(notes(reportOf(impact(), impact()))).not.toMatch(untested);
   expect(sentences(reportOf(impact({ missed: 0, late: 0 })))).toContain("none occurred");
-  expect(sentences(reportOf(impact({ heardAgainS: undefined, unheard: 2 })))).toContain("2 not recovered");
+  expect(sentences(reportOf(impact({ heardAgainS: undefined, unheard: 2 })))).toContain("2 nodes unheard");
 
   // Four nodes route through the main relay; `stranded` of them have no other path.
   const relayLoss = (more) => reportOf(undefined, undefined, { relays: 3, vital: 1, behind: 4, ...more });
@@ -51,7 +53,7 @@ it("the notes and sentences state the limits of what was simulated", () => {
 
 it("with several gateways, the text states that all fail together", () => {
   const several = { ...reportOf(impact()), gateways: 2 };
-  expect(faultSentences(several)[0]).toContain("Gateways down for 1 h");
+  expect(faultSentences(several)[0]).toContain("all gateways for 1 h");
   expect(buildFaultTable(several).groups[0].heading).toContain("all gateways");
 });
 
@@ -86,7 +88,7 @@ it("the table's durations have at most two units", () => {
   ]);
 });
 
-it("a fault's summary is at most 100 characters long", async () => {
+it("each sentence on a fault is at most 100 characters long", async () => {
   const number = fc.option(fc.integer({ min: 0, max: 1e7 }), { nil: undefined });
   const any = fc.record({
     ...{ strikes: fc.integer({ min: 1, max: 120 }), missed: number, late: number },

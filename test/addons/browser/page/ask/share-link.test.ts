@@ -71,9 +71,8 @@ describe("share links", () => {
 });
 
 test("a link keeps a file's name, but no path or option", async () => {
-  const noFile = async () => undefined;
   const nameAfter = async (name: string) =>
-    (await decodeShareLink(await encodeShareLink({ name, scenario: "title: a" }, noFile), noFile)).name;
+    (await decodeShareLink(await encodeShareLink({ name, scenario: "title: a" }))).name;
   const names = ["my site.yaml", "../site.yaml", "--out.yaml", "site.html"];
   expect(await Promise.all(names.map(nameAfter))).toEqual(["my site.yaml", undefined, undefined, undefined]);
 });

@@ -28,7 +28,7 @@ protocols:
   mqtt-sn: { qos: 0, of: features, delta: 0.5 }
   label-on-change: { margin: 0.8 }
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 }
-  resonance: { threshold: 0.15, vector: i8 }
+  resonance: { title: Resonance (filter), threshold: 0.15, vector: i8 }
 sweep:
   protocols.channels.delta: [1.4, 1.8, 2.2]
   protocols.features.delta: [0.5, 0.7, 0.77, 0.85, 1]

@@ -21,5 +21,5 @@ protocols:
   mqtt-sn: { qos: -1, delta: 6 Hz, payload: compact }
   coap: { delta: 6 Hz, payload: compact }
   deadband: { delta: 6 Hz }
-  resonance: { threshold: 6 Hz, ttl: 6, route: flood }
-  resonance-tree: { kind: resonance, threshold: 6 Hz, route: tree }
+  resonance: { title: Resonance (gossip), threshold: 6 Hz, ttl: 6, route: flood }
+  resonance-tree: { kind: resonance, title: Resonance (filter), threshold: 6 Hz, route: tree }

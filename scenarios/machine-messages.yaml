@@ -16,8 +16,8 @@ reporting: { silence: 12 h } # hourly heartbeats would replace every suppressed 
 protocols:
   mqtt: { payload: compact }
   mqtt-without-duplicates: { kind: mqtt-deadband, delta: 0, payload: compact }
-  resonance: { threshold: 0.7, ttl: 6, route: flood }
-  resonance-tree: { kind: resonance, threshold: 0.7, route: tree }
+  resonance: { title: Resonance (gossip), threshold: 0.7, ttl: 6, route: flood }
+  resonance-tree: { kind: resonance, title: Resonance (filter), threshold: 0.7, route: tree }
   resonance-minilm:
     kind: resonance
     title: Resonance (MiniLM)

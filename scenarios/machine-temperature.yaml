@@ -21,5 +21,5 @@ protocols:
   mqtt: { qos: 0, keepAlive: 10 min }
   mqtt-deadband: { delta: 6 °F }
   deadband: { delta: 6 °F }
-  resonance: { threshold: 6 °F, ttl: 6, route: flood }
-  resonance-tree: { kind: resonance, threshold: 6 °F, route: tree }
+  resonance: { title: Resonance (gossip), threshold: 6 °F, ttl: 6, route: flood }
+  resonance-tree: { kind: resonance, title: Resonance (filter), threshold: 6 °F, route: tree }

@@ -25,7 +25,7 @@ protocols:
   features: { kind: deadband, of: features, delta: 0.6 }
   label-on-change: { margin: 0.8 }
   feature-labels: { kind: label-on-change, of: features, margin: 0.8 }
-  resonance: { threshold: 0.45 }
+  resonance: { title: Resonance (filter), threshold: 0.45 }
 sweep:
   together:
     radio:

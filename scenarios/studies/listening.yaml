@@ -14,7 +14,7 @@ sensor: { kind: episodes, every: 60 s, baseline: 50 Hz, noise: 2 Hz, episode: { 
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] } }
 protocols:
   mqtt-deadband: { delta: 6 Hz, payload: compact }
-  resonance-tree: { kind: resonance, threshold: 6 Hz, route: tree }
+  resonance-tree: { kind: resonance, title: Resonance (filter), threshold: 6 Hz, route: tree }
 sweep:
   radio.listening.interval: [250 ms, 500 ms, 1 s, 2 s, 4 s]
 repeat: { seeds: 8 }

@@ -22,7 +22,7 @@ sensor:
 audience: sink
 protocols:
   mqtt-sn: { qos: -1, delta: 0.1, payload: compact }
-  resonance-tree: { kind: resonance, threshold: 0.048, route: tree }
+  resonance-tree: { kind: resonance, title: Resonance (filter), threshold: 0.048, route: tree }
 show: [missed alarms]
 sweep:
   sensor.machine.fault.together: [0, 1]

@@ -14,7 +14,7 @@ encoder: { kind: level-hdc, dimensions: 384, range: [20 Hz, 80 Hz] }
 audience: { who: sink, tolerance: 6 Hz, alarm: { outside: [40 Hz, 60 Hz] }, grace: 60 s }
 protocols:
   mqtt-deadband: { delta: 6 Hz, payload: compact }
-  resonance-tree: { kind: resonance, threshold: 0.1, route: tree }
+  resonance-tree: { kind: resonance, title: Resonance (filter), threshold: 0.1, route: tree }
 sweep: # the values lie close together where the protocols are compared, at an error of about 2 Hz
   protocols.mqtt-deadband.delta: [3 Hz, 4.2 Hz, 4.5 Hz, 6 Hz, 12 Hz, 21 Hz]
   protocols.resonance-tree.threshold: [0.05, 0.07, 0.075, 0.1, 0.2, 0.35]

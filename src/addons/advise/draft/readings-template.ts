@@ -52,7 +52,7 @@ compare: { deadband: ${withUnit(deadband, unit)}, only: [mqtt, mqtt-deadband, mq
 protocols:
   deadband: # bare UDP datagrams
   resonance: { title: Resonance (gossip), route: flood } # relays flood each message, as published
-  resonance-tree: { kind: resonance, route: tree } # on the same routes as MQTT
+  resonance-tree: { kind: resonance, title: Resonance (filter), route: tree } # on the same routes as MQTT
 `;
 }
 

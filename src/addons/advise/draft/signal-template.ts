@@ -83,7 +83,7 @@ protocols:
   mqtt-sn: { of: features, delta: 0.5 } # the same through a broker
   feature-labels: { kind: label-on-change, of: features } # the node classifies features, as is usual in TinyML
   label-on-change: { of: vector } # the node classifies the encoder's vector
-  resonance: { threshold: 0.15, vector: i8 } # the sink classifies the encoder's vector
+  resonance: { title: Resonance (filter), threshold: 0.15, vector: i8 } # the sink classifies the encoder's vector
 
 # Each method competes with its longest-lived setting that is nearly as accurate as the best of all.
 # If a rare state matters, add a limit such as: lowest recall >= 80 %

@@ -65,7 +65,7 @@ protocols:
   mqtt-masked: { kind: mqtt-deadband, delta: 0, numbers: false, ${mqtt} } # and repeats with other numbers
   mqtt-hourly: { kind: mqtt-deadband, delta: 0, numbers: false, within: 1 h, ${mqtt} } # sends each such text once an hour
 ${urgentLine}  mqtt-sn: { delta: 0, numbers: false, ${mqtt} }
-  resonance: { threshold: ${found.chosen.delta}, route: tree, payload: text } # suppresses similar messages
+  resonance: { title: Resonance (filter), threshold: ${found.chosen.delta}, route: tree, payload: text } # suppresses similar messages
 
 # ${describeThreshold(found)}
 sweep:

@@ -91,9 +91,6 @@ export function pageStart(policy: string): Html {
 <meta name="referrer" content="no-referrer">`;
 }
 
-/** Heads the explanations of a table's columns. */
-export const COLUMNS_TITLE = "What the columns mean";
-
 /** Folds markup under a title; empty if the markup is. */
 export function folded(title: string, body: Html): Html {
   return body.markup.trim() === "" ? html`` : html`<details><summary>${title}</summary>${body}</details>`;

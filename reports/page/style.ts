@@ -63,7 +63,7 @@ header summary{padding:0}
 .estimates .text{text-align:left;white-space:normal;min-width:6rem}
 .table-notes{max-width:none;font-size:.9rem;color:var(--soft-ink)}
 .columns{font-size:.9rem;color:var(--soft-ink)}
-.columns li{max-width:none;margin:.1rem 0}
+.columns li{max-width:none;line-height:1.4;margin:.1rem 0}
 .answer .verdict{margin:1rem 0 1.2rem}
 .answer .headline{font-size:1.15rem;margin-top:0;max-width:none}
 .verdict h2{margin:0;font-size:.95rem;color:var(--soft-ink);font-weight:600}

@@ -1,7 +1,7 @@
 /** Shows the what-if changes, and the report's summary table for them. */
 import { formatCountOf } from "../../../../../models/base/number-format.ts";
+import { COLUMNS_TITLE } from "../../../../../reports/answer/answer.ts";
 import { tableHtml } from "../../../../../reports/answer/html.ts";
-import { COLUMNS_TITLE, keepUnitsTogether } from "../../../../../reports/page/html.ts";
 import { button, make, setText } from "../dom.ts";
 import type { Scene } from "../messages.ts";
 import { renderProblems } from "../problem-list.ts";
@@ -118,7 +118,7 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
         [...figures.querySelectorAll<HTMLElement>("[aria-label]")]
           .find((element) => element.ariaLabel === focused)
           ?.focus();
-      sentences.replaceChildren(...update.sentences.map((line) => make("p", {}, keepUnitsTogether(line))));
+      sentences.replaceChildren(...update.sentences.map((line) => make("p", {}, line)));
       meanings.show(COLUMNS_TITLE, update.meanings);
       warnings.show(formatCountOf(update.warnings.length, "warning"), update.warnings);
       derived.show("Derived settings", update.derived);

@@ -1,6 +1,5 @@
 /** Panel for taking the shown result elsewhere: its files, its command and a link. */
-import { type Answer, createAnswer, listing, section } from "../../../../../reports/answer/answer.ts";
-import { COLUMNS_TITLE } from "../../../../../reports/page/html.ts";
+import { type Answer, COLUMNS_TITLE, createAnswer, listing, section } from "../../../../../reports/answer/answer.ts";
 import { make, saveButton, setText } from "../dom.ts";
 import { type ComparisonSummary, DEFAULT_SCENARIO_NAME, type RunSpec, savedName } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";

@@ -8,18 +8,19 @@ import { sumBy } from "../../../../../models/base/sums.ts";
 import { US_PER_S } from "../../../../../models/base/units.ts";
 import { section } from "../../../../../reports/answer/answer.ts";
 import { conclusionLines, toShortForm } from "../../../../../reports/answer/short-form.ts";
+import { keepUnitsTogether } from "../../../../../reports/page/html.ts";
 import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { bareComparison } from "../../../../features/answer/answer.ts";
 import { withAllDiagnostics } from "../../../../features/answer/answer-diagnostics.ts";
 import { layOutSummary } from "../../../../features/answer/summary.ts";
 import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/study-plan.ts";
-import { buildWorld } from "../../../../run/setup/world.ts";
+import { type BuiltWorld, buildWorld } from "../../../../run/setup/world.ts";
 import { splitByNetwork } from "../../../../scenario/network-overrides.ts";
 import { compareStudy } from "../../../../study/comparison.ts";
 import { concludeStudy, evaluateExpectations } from "../../../../study/conclusion/index.ts";
 import { runStudy } from "../../../../study/runner.ts";
 import { MemoryStore, type ResultCache } from "../../../../study/store/memory-store.ts";
-import type { Study } from "../../../../study/study.ts";
+import { hasTraffic, type Study } from "../../../../study/study.ts";
 import { derivedLines } from "../../../../views/derived-text.ts";
 import { explainColumns } from "../../../../views/protocols/column-meanings.ts";
 import { primaryMetric } from "../../../../views/protocols/primary-metric.ts";
@@ -27,6 +28,7 @@ import { studyExpectationLines } from "../../../../views/run/expectation-text.ts
 import { factorGroups } from "../../../../views/study/factor-groups.ts";
 import { SettingNames } from "../../../../views/study/setting-names.ts";
 import { showingChangedAlarms, withChanges } from "../../../../views/summary/changes.ts";
+import { hasSamples } from "../../../../views/summary/filters.ts";
 import { Refusal } from "../../platform/refusal.ts";
 import type { ComparisonSummary, EngineRequest, EngineResponse, RunSpec } from "../messages.ts";
 import { localExecutor, parallelExecutor } from "./executor.ts";
@@ -40,7 +42,7 @@ type ComparisonRequest = Extract<EngineRequest, { readonly kind: "judge" }>;
 /** What all summaries of one comparison share. */
 interface SummaryContext {
   readonly recipeFor: ReturnType<typeof prepareRecipe>;
-  /** A fact for the site's line, if it has sensors. */
+  /** A fact for the site's line. */
   readonly sampling: readonly string[];
 }
 
@@ -79,13 +81,13 @@ async function compareSides(
   // A protocol that the change does not reach has the baseline's keys, and is not simulated again.
   const sides = [asked, baseline ?? []].flat().map((spec) => openSide(spec, seeds, new Map(baselineRuns)));
   const [own] = sides;
-  const world = buildWorldOrRefuse(own.plan);
-  const context = { recipeFor: prepareRecipe(asked, seeds), sampling: describeSampling(world) };
+  const built = buildWorldOrRefuse(own.plan);
+  const context = { recipeFor: prepareRecipe(asked, seeds), sampling: describeSampling(own.plan, built) };
   const send = (summary: ComparisonSummary, worlds: number): void => {
     const digests = worlds === 0 ? {} : own.store.digests();
     respond({ id, kind: "judged", ...summary, worlds, digests, baselineRuns: sides.at(-1)!.cache });
   };
-  const preview = countCompleteSeeds(own) > 0 ? undefined : await runPreview(sides, world, context, signal);
+  const preview = countCompleteSeeds(own) > 0 ? undefined : await runPreview(sides, built.world, context, signal);
   if (preview !== undefined) send(preview, 0);
 
   let seedsShown = 0;
@@ -126,21 +128,18 @@ function readStudy({ plan, store }: Side, seeds: number): Study {
 const PREVIEW_SAMPLES = 2000;
 
 /** @throws {Refusal} once if the world cannot be built, instead of one failure per protocol */
-function buildWorldOrRefuse({ opened, request }: StudyPlan): WorldSpec {
+function buildWorldOrRefuse({ opened, request }: StudyPlan): BuiltWorld {
   try {
-    return buildWorld(splitByNetwork(opened.scenario)[0], opened.text).world;
+    return buildWorld(splitByNetwork(opened.scenario)[0], opened.text);
   } catch (error) {
     throw setupErrorToRefusal(error, { opened, request });
   }
 }
 
-/** "a sample every 10 min", or the shortest and the longest interval. */
-function describeSampling({ nodes }: WorldSpec): readonly string[] {
-  const periodsUs = nodes
-    .flatMap(({ sensor }) => (sensor && !sensor.traffic ? sensor.periodUs : []))
-    .sort((a, b) => a - b);
-  const ends = [...new Set([...periodsUs.slice(0, 1), ...periodsUs.slice(-1)].map((us) => duration(us / US_PER_S)))];
-  return ends.length === 0 ? [] : [`a sample every ${ends.join(" to ")}`];
+/** "a sample every 10 min"; nothing if groups have sensors of their own. */
+function describeSampling({ opened }: StudyPlan, { audience }: BuiltWorld): readonly string[] {
+  const { groups = [] } = opened.scenario.settings.nodes;
+  return groups.some(({ sensor }) => sensor) ? [] : [`a sample every ${duration(audience.samplePeriodUs / US_PER_S)}`];
 }
 
 /**
@@ -189,15 +188,20 @@ function summarise(
   const { tables, footnote } = toShortForm({ ...answer, tables: [compared] });
   const expected = studyExpectationLines(evaluateExpectations(study), new SettingNames(study), study);
   const conclusion = conclusionLines({ ...answer, sections: section("expectations", "Expectations", expected) });
+  // Texts and generated messages have no fixed interval.
+  const isSampled =
+    !study.hasTexts && study.arms.some(hasSamples) && !study.arms.some(({ worlds }) => worlds.some(hasTraffic));
   const best = factorGroups(study, decision, primaryMetric(study))[0]?.best ?? [];
   const rowIds = tables[0].groups.flatMap(({ rows }) => rows.map(({ id }) => id));
   const inTableOrder = best.toSorted((a, b) => rowIds.indexOf(a.arm.protocol) - rowIds.indexOf(b.arm.protocol));
   return {
     ...recipeFor(study.show === written.show ? undefined : study.show),
-    site: [`${answer.facts.toSpliced(1, 0, ...sampling).join(", ")}.`, answer.limits ?? []].flat().join(" "),
+    site: [`${answer.facts.toSpliced(1, 0, ...(isSampled ? sampling : [])).join(", ")}.`, answer.limits ?? []]
+      .flat()
+      .join(" "),
     table: tables[0],
     footnote,
-    sentences: Object.values(conclusion).flat().filter(Boolean),
+    sentences: Object.values(conclusion).flat().filter(Boolean).map(keepUnitsTogether),
     meanings: explainColumns(tables.slice(0, 1)),
     // The page has no folder whose cell a command could repeat.
     warnings: answer.warnings.map((warning) => warning.replaceAll(/--cell \d+ --seed[ =]/g, "seed ")),

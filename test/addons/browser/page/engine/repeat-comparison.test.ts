@@ -95,7 +95,7 @@ test("a comparison has the terminal's sentences, its sampling interval, and a me
 test("a warning about some seeds quotes no option of the command line", async () => {
   const lossy = `${SITE.replace("count: 3", "count: 2")}faults: [{ kind: down, who: all, pick: 1, every: 30 min, for: 1 h }]\n`;
   const { warnings } = await compare(lossy, []);
-  expect(warnings.join()).toMatch(/1 of 2 runs \(seed /);
+  expect(warnings.join()).toMatch(/ runs \(such as seed /);
   expect(warnings.join()).not.toContain("--cell");
 });
 

@@ -23,6 +23,9 @@ export interface PageContent {
 /** Renders a complete, self-contained page. */
 export function renderInteractivePage({ title, facts, about, main, chartData, simulator }: PageContent): string {
   const heading = line(title);
+  const phrases = facts.map(
+    (fact, at) => html`<span>${keepUnitsTogether(line(fact))}${at < facts.length - 1 ? " ·" : ""}</span> `,
+  );
   const live = typeof simulator === "object" ? simulator : undefined;
   const scripts = live === undefined ? PAGE_SCRIPTS : [...PAGE_SCRIPTS, live.starter];
   return html`${pageStart(buildContentSecurityPolicy(scripts, [STYLE], live?.hashes))}
@@ -32,7 +35,7 @@ export function renderInteractivePage({ title, facts, about, main, chartData, si
 <body>
 <a class="skip" href="#main">Skip to the result</a>
 <header>
-<p class="facts">${keepUnitsTogether(facts.map(line).join(" · "))}</p>
+<p class="facts">${phrases}</p>
 <h1 dir="auto">${heading}</h1>
 ${about.trim() === "" ? "" : folded("About this scenario", html`<p class="about" dir="auto">${renderInlineCode(about)}</p>`)}
 ${VIEW_CONTROLS}</header>

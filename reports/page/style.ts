@@ -42,6 +42,7 @@ ul{margin:.2rem 0 1.5rem;padding-left:1.1rem}
 li{margin:.35rem 0}
 .facts,.about,.confidence,caption,figcaption,small,.theme{color:var(--soft-ink)}
 .facts{margin:0;font-size:.9rem}
+.facts span{display:inline-block}
 .about{margin:0;max-width:none;font-size:.92rem;line-height:1.45}
 header{position:relative}
 header details{margin:0;font-size:.92rem;color:var(--soft-ink)}

@@ -29,6 +29,12 @@ describe("the table", () => {
     ]);
   });
 
+  it("promises ratios in a caption only where there are two protocols", () => {
+    const hasCaption = (result) => runAnswer(result).tables.some(({ caption }) => caption.includes("ratios"));
+    const alone = { ...sample, protocols: Object.fromEntries(Object.entries(sample.protocols).slice(0, 1)) };
+    expect([sample, alone].map(hasCaption)).toEqual([true, false]);
+  });
+
   it("includes the answer to a question", () => {
     const asked = { ...sample, verdict: { by: "energy" } };
     expect(renderTable(asked).replaceAll("\n", " ")).toContain(runAnswer(asked).headline[0]);

@@ -116,7 +116,7 @@ describe("the page's Content Security Policy", () => {
   it("needs no external resource", () => {
     expect(markupOf(page)).not.toMatch(/<(link|img|iframe|object|embed|base|audio|video)\b| (src|srcset|action)=/i);
     const linksWithoutData = [...markupOf(page).matchAll(/ href="([^"]*)"/g)].map(([, href]) => href!.split(",")[0]);
-    expect(linksWithoutData).toEqual(["#main", "data:text/csv;charset=utf-8"]);
+    expect(linksWithoutData).toEqual(["#main", "data:text/csv;charset=utf-8", "data:text/csv;charset=utf-8"]);
     expect(STYLE).not.toMatch(/@import|url\(|@font-face/);
   });
 });

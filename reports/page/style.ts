@@ -42,6 +42,7 @@ ul{margin:.2rem 0 1.5rem;padding-left:1.1rem}
 li{margin:.35rem 0}
 .facts,.about,.confidence,caption,figcaption,small,.theme{color:var(--soft-ink)}
 .facts{margin:0;font-size:.9rem}
+.facts span{display:inline-block}
 .about{margin:0;max-width:none;font-size:.92rem;line-height:1.45}
 header{position:relative}
 header details{margin:0;font-size:.92rem;color:var(--soft-ink)}
@@ -62,6 +63,8 @@ header summary{padding:0}
 [data-supported] small{font-weight:400}
 .estimates .text{text-align:left;white-space:normal;min-width:6rem}
 .table-notes{max-width:none;font-size:.9rem;color:var(--soft-ink)}
+.columns{font-size:.9rem;color:var(--soft-ink)}
+.columns li{max-width:none;line-height:1.4;margin:.1rem 0}
 .answer .verdict{margin:1rem 0 1.2rem}
 .answer .headline{font-size:1.15rem;margin-top:0;max-width:none}
 .verdict h2{margin:0;font-size:.95rem;color:var(--soft-ink);font-weight:600}
@@ -92,6 +95,8 @@ details>.scroll{margin-top:.5rem}
 .controls[hidden],.theme[hidden]{display:none}
 .live-choices{display:flex;flex-wrap:wrap;gap:.6rem;align-items:center;max-width:none;margin:.8rem 0}
 .live-choices small{flex:1 1 20rem;line-height:1.35}
+.live-choices label,.live-choices select{min-width:0;max-width:100%}
+.live-choices select{padding-block:.45rem}
 .live-said{margin:0}
 .live-choices button{font-size:1rem;color:var(--ink);border-color:var(--soft-ink);padding:.45rem 1rem;max-width:none}
 .without-simulator{color:var(--soft-ink);font-size:.9rem;max-width:none}
@@ -257,7 +262,11 @@ html{font-size:9.5pt}
 body{max-width:none;padding:0}
 p,li,.headline{max-width:none}
 dl.glossary{grid-template-columns:max-content 1fr}
-.controls,.theme,.save,.live,.skip,.tip,.vega-bindings,.data,.confidence a,button{display:none!important}
+.controls,.theme,.save,.skip,.tip,.vega-bindings,.data,.confidence a,button{display:none!important}
+.live:not(:has(.live-ask:not([hidden]))),.live-choices,.live-watch,.live-edit{display:none!important}
+main:has(.live-ask:not([hidden])){display:flex;flex-direction:column}
+.live{order:1}
+.table-notes{break-before:avoid}
 :root:not([data-print=all]) :is(.rest,.part details:not([open]),.part:not(:has(>:not(h2,.rest,details)))){display:none}
 .vega-bindings:has(select){display:flex!important}
 .vega-bindings select{appearance:none;border:0;padding:0}

@@ -1,5 +1,6 @@
 /** Shows the what-if changes, and the report's summary table for them. */
 import { formatCountOf } from "../../../../../models/base/number-format.ts";
+import { COLUMNS_TITLE } from "../../../../../reports/answer/answer.ts";
 import { tableHtml } from "../../../../../reports/answer/html.ts";
 import { button, make, setText } from "../dom.ts";
 import type { Scene } from "../messages.ts";
@@ -55,17 +56,21 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
     "Show intervals and ratios",
     make("small", {}, "Ratios (×) are taken on each seed, so they can differ from those of the means."),
   );
+  const sentences = make("div", { class: "ask-sentences" });
+  const meanings = createFoldedList();
   const warnings = createFoldedList();
   const derived = createFoldedList();
   const panel = make(
     "section",
-    { class: "ask-panel" },
+    { class: "ask-panel", tabindex: "-1", "aria-label": "Result" },
     errorLine,
     liveRegion,
     origin,
     bar,
     intervals,
     figures,
+    sentences,
+    meanings.element,
     warnings.element,
     derived.element,
   );
@@ -99,8 +104,10 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
       bar.hidden = progress.isOver;
       bar.value = progress.done;
       // The figures of other settings keep their space, so that the page does not jump, but they are not shown.
-      for (const part of [figures, warnings.element, derived.element])
+      for (const part of [figures, meanings.element, warnings.element, derived.element])
         part.style.visibility = update === undefined ? "hidden" : "";
+      // A conclusion holds only for the number of seeds that was fixed beforehand.
+      sentences.style.visibility = update?.worlds === model.seeds ? "" : "hidden";
       if (update === undefined || update === rendered) return;
       rendered = update;
       const focused = figures.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
@@ -111,6 +118,8 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
         [...figures.querySelectorAll<HTMLElement>("[aria-label]")]
           .find((element) => element.ariaLabel === focused)
           ?.focus();
+      sentences.replaceChildren(...update.sentences.map((line) => make("p", {}, line)));
+      meanings.show(COLUMNS_TITLE, update.meanings);
       warnings.show(formatCountOf(update.warnings.length, "warning"), update.warnings);
       derived.show("Derived settings", update.derived);
     },

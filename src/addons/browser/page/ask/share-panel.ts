@@ -1,7 +1,7 @@
 /** Panel for taking the shown result elsewhere: its files, its command and a link. */
-import { type Answer, createAnswer, listing, section } from "../../../../../reports/answer/answer.ts";
+import { type Answer, COLUMNS_TITLE, createAnswer, listing, section } from "../../../../../reports/answer/answer.ts";
 import { make, saveButton, setText } from "../dom.ts";
-import { type ComparisonSummary, DEFAULT_SCENARIO_NAME, type RunSpec } from "../messages.ts";
+import { type ComparisonSummary, DEFAULT_SCENARIO_NAME, type RunSpec, savedName } from "../messages.ts";
 import { readPageFile } from "../page-files.ts";
 import { createFileButtons, createResultButtons } from "../result-files.ts";
 import { formatChanges } from "./change-text.ts";
@@ -23,7 +23,7 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
   /** Computed in advance: some browsers allow copying only during the click. */
   let link: string | undefined;
   const command = make("code");
-  const instructions = formatInstructions(name, Object.keys(files));
+  const instructions = make("p");
   const linkButton = copyButton("Copy a link", () => link!);
   const linkNote = make("p", { class: "ask-soft" });
   const digestList = make("pre", { tabindex: "0" });
@@ -35,21 +35,27 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
   const digestDetails = make("details", {}, make("summary", {}, "Digests of the first seed"), digestNote, digestList);
   const commandButton = copyButton("Copy", () => update!.command, command);
   const commandBox = make("div", { class: "command" }, make("pre", { tabindex: "0" }, command), commandButton);
-  const saveScenario = saveButton(name, () => update!.scenario);
+  let saveScenario = saveButton(name, () => update!.scenario);
   const copyScenario = copyButton("Copy the scenario", () => update!.scenario);
-  const resultButtons = createResultButtons(name, "results", () => toAnswer(state!, update!, name, instructions));
+  const resultButtons = createResultButtons(name, "results", () => toAnswer(state!, update!, instructions.textContent));
   const saving = make("p", { class: "ask-buttons" }, saveScenario, ...createFileButtons(files), ...resultButtons);
   const sharing = make(
     "details",
     {},
     make("summary", {}, "Reproduce in a terminal, or share"),
-    make("p", {}, instructions),
+    instructions,
     commandBox,
     digestDetails,
     make("p", { class: "ask-buttons" }, copyScenario, linkButton),
     linkNote,
   );
 
+  const showName = (saved: string): void => {
+    instructions.textContent = formatInstructions(saved, Object.keys(files));
+    const former = saveScenario;
+    saveScenario = saveButton(saved, () => update!.scenario);
+    former.replaceWith(saveScenario);
+  };
   const showLink = async (shown: WhatIfState) => {
     const fragment = await encodeShareLink(toRunSpec(shown), readPageFile);
     const foreign = fragment === undefined ? await listForeignFiles(baseline, readPageFile) : [];
@@ -62,6 +68,7 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
     element: make("div", { class: "ask-along" }, saving, sharing),
     show: (next, progress) => {
       update = progress.update;
+      if (next !== state) showName(savedName(toRunSpec(next)));
       const digests = Object.entries(update?.digests ?? {});
       digestDetails.hidden = digests.length === 0;
       digestList.textContent = digests.map((entry) => entry.join("  ")).join("\n");
@@ -79,8 +86,8 @@ const CHANGE_NOTE =
   "An arrow starts at the figure before the change. Ratios (×) to that figure are taken on each seed.";
 
 /** All that the panel shows, and what repeats it. */
-function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, instructions: string): Answer {
-  const { site, table, footnote, warnings, derived, command, scenario } = update;
+function toAnswer(state: WhatIfState, update: ComparisonSummary, instructions: string): Answer {
+  const { site, table, footnote, sentences, meanings, warnings, derived, command, scenario } = update;
   const changes = formatChanges(listChanges(state));
   return createAnswer({
     title: state.adjustable.title,
@@ -89,13 +96,15 @@ function toAnswer(state: WhatIfState, update: ComparisonSummary, name: string, i
     tables: [
       { ...table, caption: changes || "Baseline", notes: changes === "" ? [footnote] : [CHANGE_NOTE, footnote] },
     ],
+    headline: sentences,
     method: describeOrigin(state),
     warnings,
     sections: [
+      ...section("columns", COLUMNS_TITLE, meanings),
       ...section("derived", "Derived settings", derived),
       ...section("repeat", "Reproduce in a terminal", [instructions]),
       listing("command", "", [command]),
-      listing("scenario", name, [scenario]),
+      listing("scenario", savedName(toRunSpec(state)), [scenario]),
     ],
   });
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { parse } from "yaml";
+import { encodeShareLink } from "../../../../../src/addons/browser/page/ask/share-link.ts";
 import { called } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, openPage, overflowOf } from "../../../../reports/page/browser.ts";
@@ -80,7 +81,7 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
     const selected = await editor.evaluate(({ value, selectionStart, selectionEnd }) =>
       value.slice(selectionStart, selectionEnd),
     );
-    expect(selected).toMatch(/^(radio|sensor):/);
+    expect(selected).toMatch(/^radio:/);
     // The numbers belong to a copy of the text, which must be as high as the field's own.
     const [own, copy, first, second] = await editor.evaluate((field) => {
       const lines = field.previousElementSibling;
@@ -117,6 +118,10 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
     await editor.fill("title: [unfinished");
     await press(page, "The temperature of a machine");
     await page.locator(".log-form").waitFor();
+    // The log cannot return, and the older text must not take its place.
+    await page.reload();
+    await page.locator(".live-said", { hasText: /open \S+\.csv again/ }).waitFor();
+    expect(await editor.count()).toBe(0);
     await press(page, "Write a scenario");
     await expectText(page, "title: [unfinished");
     await page.reload();
@@ -231,6 +236,23 @@ describe.skipIf(chromiumPath === undefined)("the editor", { timeout: 600_000 }, 
       await press(page, "Restore the edits");
       await expectText(page, text);
     }
+  });
+
+  it("shows a link's title and file name, and keeps them for the edited text", async () => {
+    const { page, editor } = await open();
+    const link = await encodeShareLink({ name: "cellar.yaml", scenario: SITE }, async () => undefined);
+    await page.evaluate((hash) => location.assign(hash), link);
+    await press(page, "Simulate it");
+    await page.getByRole("heading", { name: "My cellar" }).waitFor();
+    await page.getByRole("button", { name: "Save cellar.yaml" }).waitFor();
+    await page.getByRole("slider", { name: "number of sensors" }).press("ArrowRight");
+    await page.getByRole("button", { name: "Save cellar-changed.yaml" }).waitFor();
+    await press(page, "Edit the scenario");
+    await expectText(page, expect.stringContaining("My cellar"));
+    await editor.fill(SITE.replace("My cellar", "My attic"));
+    await press(page, "Simulate this text");
+    await page.getByRole("heading", { name: "My attic" }).waitFor();
+    await page.getByRole("button", { name: "Save cellar.yaml" }).waitFor();
   });
 
   it("moves the focus to the results, unless the user went on typing", async () => {

@@ -112,7 +112,7 @@ export function measuredPowers(
   const chance = (snrDb: number) => layer.chanceInNoise(frameBytes, snrDb);
   const fades = (channel === undefined ? undefined : fading?.onChannel?.(channel)) ?? fading;
   const meanChance = fades?.average(chance) ?? ((_from: number, _to: number, snrDb: number) => chance(snrDb));
-  // A K7 trace's levels are those of IEEE 802.15.4, and say nothing about another radio.
+  // The levels of K7 traces and of Cooja are those of IEEE 802.15.4, and say nothing about another radio.
   const levelsDbm = kind === "loss" && findRadio(radio.kind)!.hasChannels ? measured!.levelsDbm : undefined;
   const levelOf = (loss: number, link: number) =>
     loss < 1 ? (levelsDbm?.get(channel)?.get(link) ?? levelsDbm?.get(undefined)?.get(link)) : undefined;
@@ -142,7 +142,7 @@ export function measuredPowers(
   const underFading =
     fading === undefined ? "" : ` They are means over the fades, of ${formatShare(LEAST_FADED_LOSS)} or more.`;
   const aboutLosses = levelsDbm
-    ? "Links have the trace's mean RSSI. The part of their measured loss that noise does not explain hits frames of every length alike."
+    ? "Links have the levels that were read with the file, such as a trace's mean RSSI. The part of their loss that noise does not explain hits frames of every length alike."
     : `The file's losses are taken as those of ${frameBytes}-byte frames: longer frames are lost more often.${underFading}`;
   return {
     receivedDbm: (radios) =>

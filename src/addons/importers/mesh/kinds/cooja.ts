@@ -30,9 +30,16 @@ export const cooja: MeshFormat = {
   },
 };
 
-/** Cooja's ratios hold for frames of any length. Referred to the longest, a link is usable if its ratio is 0.5 or more. */
+/** Cooja's ratios hold for frames of any length, so each link gets a level at which noise loses none. Our choice. */
+const LEVEL_DBM = -60;
+/** Other radios than IEEE 802.15.4 ignore that level. Referred to the longest frame, a link is usable if its ratio is 0.5 or more. */
 const FRAME_BYTES = 127;
-const RATIO_NOTE = `Ratios are taken as those of ${FRAME_BYTES}-byte frames, so shorter frames arrive more often than in Cooja.`;
+const RATIO_NOTE = `With IEEE 802.15.4, ratios hold for frames of any length, as in Cooja, and all links have ${LEVEL_DBM} dBm. With other radios, they are those of ${FRAME_BYTES}-byte frames.`;
+
+const withRatio = (ratio: number): Pick<MeasuredLink, "quality" | "levelDbm"> => ({
+  quality: { kind: "loss", value: 1 - ratio },
+  levelDbm: LEVEL_DBM,
+});
 
 /** A disk may link all pairs: a million links. Our choice. */
 const MAX_DISK_MOTES = 1000;
@@ -51,9 +58,7 @@ function unitDisk(medium: XmlElement, nodes: readonly MeshNode[]): Omit<Mesh, "n
       const dz = (a.heightM ?? 0) - (b.heightM ?? 0);
       const reach = (dx * dx + dy * dy + dz * dz) / (rangeM * rangeM);
       const ratio = tx * (1 - reach * (1 - rx));
-      return reach <= 1 && ratio > 0 && ratio <= 1
-        ? [{ where, receiver, heard, quality: { kind: "loss", value: 1 - ratio } }]
-        : [];
+      return reach <= 1 && ratio > 0 && ratio <= 1 ? [{ where, receiver, heard, ...withRatio(ratio) }] : [];
     }),
   );
   const note = `Links follow from Cooja's range of ${rangeM} m and its success ratios; its interference range is not used.`;
@@ -102,7 +107,5 @@ function parseEdge(edge: XmlElement): readonly MeasuredLink[] {
   const receiver = to === undefined ? "" : childText(to, "radio");
   const ratio = Number.parseFloat(to === undefined ? "" : childText(to, "ratio"));
   if (receiver === "" || !(ratio > 0 && ratio <= 1)) return [];
-  return [
-    { where: `the edge from ${heard} to ${receiver}`, receiver, heard, quality: { kind: "loss", value: 1 - ratio } },
-  ];
+  return [{ where: `the edge from ${heard} to ${receiver}`, receiver, heard, ...withRatio(ratio) }];
 }

@@ -1,7 +1,7 @@
 /** Decides whether a log is a table or lines of messages, and finds its times. */
 
 import { SettingError } from "../../../../models/base/setting-error.ts";
-import { isCoojaOutput } from "../../../../models/data/table/cooja-lines.ts";
+import { findCoojaForm } from "../../../../models/data/table/cooja-lines.ts";
 import { ASSUMED_YEAR } from "../../../../models/data/table/log-time.ts";
 import { forEachRecord, isLoggerRecord } from "../../../../models/data/table/records.ts";
 import { type LogText, sampleLog } from "../../../../models/data/table/sample.ts";
@@ -17,6 +17,7 @@ export interface LogTable extends TimedTable {
 }
 
 const WITHOUT_YEAR = `the timestamps have no year: ${ASSUMED_YEAR} is assumed`;
+const SCRIPT_TIME = `the times are read as Cooja's microseconds; if the script wrote another unit, give it, as in --timestamp "time (ms)"`;
 const HOST_GUESSED =
   "the word after each time is read as a host, as in syslog; if it belongs to the text, save the log as CSV with the columns time and text";
 
@@ -37,7 +38,14 @@ export function findLogTable(text: LogText, fileName: string, hints: LogHints): 
   });
   if ((hints.value ?? "text") !== "text") return asTable(false);
   const { head } = sampleLog(text);
-  if (isCoojaOutput(head)) {
+  const coojaForm = findCoojaForm(head);
+  if (coojaForm === "script") {
+    const { table, time } = findTimedTable(text, fileName, { ...hints, timestamp: hints.timestamp ?? "time (us)" }, [
+      "cooja",
+    ]);
+    return { table, time: { ...time, notes: hints.timestamp === undefined ? [SCRIPT_TIME] : [] }, mayBeLines: false };
+  }
+  if (coojaForm === "output") {
     const { table, time } = findTimedTable(text, fileName, hints, ["cooja"]);
     return { table, time: { ...time, form: "elapsed-min-s", notes: [] }, mayBeLines: false };
   }

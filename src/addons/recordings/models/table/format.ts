@@ -31,7 +31,7 @@ export const formatParameters = describe({
     options: Object.keys(SEPARATORS) as SeparatorName[],
     default: "comma",
     source: DEFAULT_SOURCE,
-    doc: "Column separator; spaces: any number of blanks or tabs; json: rows are objects, and columns their keys; lines: those of syslog and other logs, with the columns time, host, severity and text; cooja: Cooja's mote output, with the same columns, and the mote's ID as the host.",
+    doc: "Column separator; spaces: any number of blanks or tabs; json: rows are objects, and columns their keys; lines: those of syslog and other logs, with the columns time, host, severity and text; cooja: Cooja's mote output or the log of its test script, with the same columns, and the mote's ID as the host.",
   },
   names: {
     type: "integer",

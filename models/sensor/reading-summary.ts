@@ -48,16 +48,62 @@ const NOISE_STEPS = 1.5;
 const MIN_NOISE_SHARE = 0.01;
 export const TYPICAL_QUANTILES = [0.05, 0.95] as const;
 
-/** The summary of recorded readings. @param recordings each node's values in time order */
-export function summariseRecordings(recordings: readonly Float64Array[]): ReadingSummary {
-  const sorted = sortedSample(recordings);
-  const typicalRange = quantile(sorted, TYPICAL_QUANTILES[1]) - quantile(sorted, TYPICAL_QUANTILES[0]);
-  const steps = mergeSorted(recordings.map(sampleSteps));
-  const band = Math.max(steps.length === 0 ? 0 : NOISE_STEPS * quantile(steps, 0.5), MIN_NOISE_SHARE * typicalRange);
+/** A signal with at most this many values is a switch, a mode or a set point. Our choice. */
+const MAX_LEVELS = 10;
+/** More digits than any sensor has, and fewer than a double keeps. */
+const DIGITS = 9;
+
+/** How a log's readings change, in the sensor's unit. */
+export interface ReadingSteps {
+  /** The smallest usual change. */
+  readonly resolution: number;
+  /** The typical change that means nothing. Where all changes matter, it is a third of the smallest. */
+  readonly noise: number;
+  readonly hasFewLevels: boolean;
+}
+
+/**
+ * Measures the noise as the median change between consecutive readings. Changes are the signal instead if it has few levels, or if its noise
+ * band would take over half of its span, as with a heater's power that is logged when it switches.
+ * @returns `undefined` if no change is found
+ */
+export function measureSteps(recordings: readonly Float64Array[]): ReadingSteps | undefined {
+  const levels = recordings.map(findFewLevels);
+  const hasFewLevels = levels.every((own) => own !== undefined);
+  const steps = hasFewLevels
+    ? Float64Array.from(levels, smallestStep).filter(Number.isFinite).sort()
+    : mergeSorted(recordings.map(sampleSteps));
+  if (steps.length === 0) return undefined;
+  // Without this rounding, a threshold of 0.1 might fall short of a noise of 0.1.
+  const stepAt = (share: number): number => Number(quantile(steps, share).toPrecision(DIGITS));
+  const resolution = stepAt(hasFewLevels ? 0 : 0.01);
+  const [low, high] = extremesOf(recordings);
+  const isSignal = hasFewLevels || NOISE_STEPS * stepAt(0.5) > (high - low) / 2;
+  return { resolution, noise: isSignal ? resolution / (2 * NOISE_STEPS) : stepAt(0.5), hasFewLevels };
+}
+
+/** A recording's distinct values in ascending order; `undefined` if it has many. */
+function findFewLevels(values: Float64Array): Float64Array | undefined {
+  const levels = new Set<number>();
+  for (const value of values) if (levels.add(value).size > MAX_LEVELS) return undefined;
+  return Float64Array.from(levels).sort();
+}
+
+function extremesOf(recordings: readonly Float64Array[]): readonly [low: number, high: number] {
   let low = Number.POSITIVE_INFINITY;
   let high = Number.NEGATIVE_INFINITY;
   for (const values of recordings)
     for (const value of values) [low, high] = [Math.min(low, value), Math.max(high, value)];
+  return [low, high];
+}
+
+/** The summary of recorded readings. @param recordings each node's values in time order */
+export function summariseRecordings(recordings: readonly Float64Array[]): ReadingSummary {
+  const sorted = sortedSample(recordings);
+  const typicalRange = quantile(sorted, TYPICAL_QUANTILES[1]) - quantile(sorted, TYPICAL_QUANTILES[0]);
+  const { noise = 0, hasFewLevels = false } = measureSteps(recordings) ?? {};
+  const band = Math.max(NOISE_STEPS * noise, hasFewLevels ? 0 : MIN_NOISE_SHARE * typicalRange);
+  const [low, high] = extremesOf(recordings);
   // A log that is constant but for floating-point error gets a band from its magnitude.
   const isConstant = band <= Math.max(Math.abs(high), 1) * 1e-12;
   return {

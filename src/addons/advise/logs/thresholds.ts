@@ -4,7 +4,7 @@
  */
 
 import { exceedsDeadband } from "../../../../models/base/encoder.ts";
-import { sumBy } from "../../../../models/base/sums.ts";
+import { measureSteps, type ReadingSteps } from "../../../../models/sensor/reading-summary.ts";
 import { type AlarmRule, EstimateAlarms } from "../../../run/truth/alarm-intervals.ts";
 import { detectEvents } from "../../../run/truth/detection.ts";
 import { findValueRange } from "../../recordings/models/api.ts";
@@ -33,18 +33,15 @@ export type AlarmFilter = (alarm: number) => boolean;
 const STEPS = [1, 2, 5];
 
 /** Statistics that determine the thresholds to try, in the sensor's unit. */
-export interface SignalStats {
-  /** Resolution: the smallest difference between readings. */
-  readonly resolution: number;
-  /** Typical difference between consecutive readings. */
-  readonly noise: number;
+export interface SignalStats extends Pick<ReadingSteps, "resolution" | "noise"> {
   /** Distance from normal readings to the nearest alarm limit. */
   readonly alarmMargin: number;
 }
 
 export function signalStats({ series }: Pick<Readings, "series">): SignalStats {
   const margins = series.flatMap(({ values, alarm }) => (alarm === undefined ? [] : alarmMargins(values, alarm)));
-  return { ...stepStats(series), alarmMargin: Math.min(Number.POSITIVE_INFINITY, ...margins) };
+  const { resolution = 1, noise = 1 } = measureSteps(series.map(({ values }) => values)) ?? {};
+  return { resolution, noise, alarmMargin: Math.min(Number.POSITIVE_INFINITY, ...margins) };
 }
 
 /**
@@ -110,24 +107,6 @@ function alarmMargins(values: Float64Array, { above, below, outside, rate }: Ala
     ...(high === undefined ? [] : [high - at(NORMAL_QUANTILE)]),
     ...(low === undefined ? [] : [at(1 - NORMAL_QUANTILE) - low]),
   ];
-}
-
-/** More digits than any sensor has, and fewer than a double keeps. */
-const DIGITS = 9;
-
-/** Statistics of the non-zero differences between consecutive readings. */
-function stepStats(series: readonly ReadingSeries[]): Pick<SignalStats, "resolution" | "noise"> {
-  const all = new Float64Array(sumBy(series, ({ values }) => values.length));
-  let count = 0;
-  for (const { values } of series) {
-    for (let i = 1; i < values.length; i++) {
-      if (values[i] !== values[i - 1]) all[count++] = Math.abs(values[i] - values[i - 1]);
-    }
-  }
-  const differences = all.subarray(0, count).sort();
-  // Round off floating-point error, or a threshold of 0.1 might fall short of a noise of 0.1.
-  const at = (index: number) => Number(differences[index].toPrecision(DIGITS));
-  return count === 0 ? { resolution: 1, noise: 1 } : { resolution: at(Math.floor(count / 100)), noise: at(count >> 1) };
 }
 
 function tryFilter({ series, graceUs, alarms }: Readings, filter: ReadingFilter): Omit<ThresholdTrial, "delta"> {

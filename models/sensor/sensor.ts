@@ -38,8 +38,17 @@ export interface SensorSeries extends SampleSymbols {
   readonly traffic?: Traffic | undefined;
   /** Set if gaps of any length are normal, and do not mean missing data. */
   readonly hasRandomGaps?: true | undefined;
+  /** Where its readings jump to another part of their log, in time order. */
+  readonly seams?: readonly Seam[] | undefined;
   /** The test alarms that were added to its readings, in time order. */
   readonly tests?: readonly AlarmTest[] | undefined;
+}
+
+/** A sample that does not follow its predecessor in the log, as where a replay wraps from the end to the start. */
+export interface Seam {
+  readonly atUs: number;
+  /** Its reading minus the one before. */
+  readonly jump: number;
 }
 
 /** The time of a test alarm. */
@@ -88,6 +97,8 @@ export interface LogMapping {
   readonly speedup: number;
   /** By quantity, the limits beyond which its readings are far events. Those do not count towards the scale of errors. */
   readonly eventLimits?: readonly (FarLimits | undefined)[] | undefined;
+  /** Set if its rows keep no period, so that a silence says nothing about the node. */
+  readonly lacksPeriod?: true | undefined;
   /** The source's complete series in log time. Nodes share the object. */
   whole(): SensorSeries;
   /** Maps a sample index to its index in the complete series. */
@@ -133,6 +144,8 @@ export interface Sensor extends SampleSymbols {
   readonly durationUs?: number | undefined;
   /** Set if samples keep the times of a log, whatever the node's clock. */
   readonly hasRecordedTimes?: true | undefined;
+  /** Set if its log has a row for each change, and each value holds until the next. */
+  readonly holdsValues?: true | undefined;
   /** Set if all nodes must replay a log in step, as soon as all have booted. */
   readonly isSynchronous?: true | undefined;
   /** Node names in file order, if the file distinguishes nodes. */
@@ -161,6 +174,10 @@ export interface Sensor extends SampleSymbols {
   summarise?(node?: string): ReadingSummary;
   /** Present if it replays far readings of a log: the question whether they are faults or events, with their lines. */
   readonly farReadingsQuestion?: string;
+  /** Present if its log has no period: the question whether values hold between the rows. */
+  readonly betweenRowsQuestion?: string;
+  /** Of a column that holds its values: the same sensor, read whenever one of a node's columns has a row. @param columns all, in order */
+  onRowsOf?(columns: readonly Sensor[]): Sensor;
   /** Minimum and maximum of the first tenth of the samples, if known in advance. A stored scenario's `range: auto` uses them. */
   readonly earlyRange?: readonly [number, number] | undefined;
   /**

@@ -2,7 +2,12 @@
 
 import { formatRoundedDuration } from "../../../models/base/durations.ts";
 import type { World } from "../../../sim/world.ts";
-import { findFalseSuspicions, heartbeatGuarantee, TIMEOUT_FACTOR } from "../../run/evaluation/failure-detection.ts";
+import {
+  findFalseSuspicions,
+  heartbeatGuarantee,
+  promisedHeartbeats,
+  TIMEOUT_FACTOR,
+} from "../../run/evaluation/failure-detection.ts";
 import type { BuiltProtocol } from "../../run/plan/built-protocol.ts";
 import { subscribedSlots } from "../../run/truth/evaluated-subscribers.ts";
 import { GroundTruth } from "../../run/truth/ground-truth.ts";
@@ -35,17 +40,18 @@ export function findFalseDeaths(
   const { diedUs, spec, kernel, power } = world;
   const { samples, startUs } = new GroundTruth(spec.nodes[node], spec.durationUs, samplePeriodUs);
   const { sensor } = spec.nodes[node];
-  const sendsEachSample = protocol.heartbeats.some(({ everyUs }) => everyUs === "sample");
+  const heartbeats = promisedHeartbeats(protocol.heartbeats, sensor);
+  const sendsEachSample = heartbeats.some(({ everyUs }) => everyUs === "sample");
   return (samples === 0 ? [] : subscribedSlots(evaluated, node)).flatMap((slot) => {
     const subscriber = evaluated.slotOf.indexOf(slot);
-    const heartbeat = heartbeatGuarantee(protocol.heartbeats, samplePeriodUs, spec.nodes[subscriber].isGateway);
+    const heartbeat = heartbeatGuarantee(heartbeats, samplePeriodUs, spec.nodes[subscriber].isGateway);
     const updates = record.updates(slot, node);
     const statuses = record.statuses(slot, node);
     const endUs = Math.min(diedUs[node], diedUs[subscriber], kernel.nowUs);
     const suspicions = findFalseSuspicions(updates, statuses, heartbeat, [startUs, endUs], power.outagesOf(node));
     return suspicions.map(([fromUs, toUs]) => {
       const isWill = statuses.some(({ atUs }) => atUs === fromUs);
-      const everyUs = (isWill ? heartbeatGuarantee(protocol.heartbeats, samplePeriodUs, true) : heartbeat)?.everyUs;
+      const everyUs = (isWill ? heartbeatGuarantee(heartbeats, samplePeriodUs, true) : heartbeat)?.everyUs;
       const silenceUs = everyUs === undefined ? MAX_STALL_US : TIMEOUT_FACTOR * everyUs;
       const why = isWill ? "the broker published its last will" : `no message for ${formatRoundedDuration(silenceUs)}`;
       const text = `${names[subscriber]} took ${names[node]} for dead ${when.from(fromUs, toUs < endUs ? toUs : undefined)}: ${why}.`;

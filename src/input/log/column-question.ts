@@ -4,7 +4,16 @@ import { NONE } from "./log-hints.ts";
 
 export interface ColumnQuestion {
   /** The flag that answers it, without its dashes. */
-  readonly flag: "timestamp" | "date-order" | "value" | "node" | "metric" | "event" | "decimal" | "far-readings";
+  readonly flag:
+    | "timestamp"
+    | "date-order"
+    | "value"
+    | "node"
+    | "metric"
+    | "event"
+    | "decimal"
+    | "far-readings"
+    | "between-rows";
   readonly text: string;
   readonly choices: readonly ColumnChoice[];
   /** Present if it needs an answer only with these answers to other flags. */
@@ -24,10 +33,10 @@ export interface ColumnChoice {
 
 /** The questions that each kind of answer to `--value` leaves open. */
 const LATER_FLAGS = {
-  readings: ["node", "metric", "decimal", "far-readings"],
+  readings: ["node", "metric", "decimal", "far-readings", "between-rows"],
   messages: ["node", "event"],
   lines: [],
-  nodes: ["decimal", "far-readings"],
+  nodes: ["decimal", "far-readings", "between-rows"],
 } as const;
 
 /**

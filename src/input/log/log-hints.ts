@@ -19,6 +19,8 @@ export interface LogHints {
   readonly decimal?: "point" | "comma" | undefined;
   /** What the readings are that lie far from the rest. */
   readonly farReadings?: "faults" | "events" | undefined;
+  /** Whether each value holds until the next row, or readings are missing in the pauses. */
+  readonly betweenRows?: "held" | "missing" | undefined;
 }
 
 /** The value of `--node`, `--event` or `--metric` that names no column. */

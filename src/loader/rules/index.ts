@@ -8,6 +8,7 @@ import { fitThresholds } from "../deadband-threshold.ts";
 import { toInvalidSetting } from "../input-files.ts";
 import type { Rule, Site } from "../site.ts";
 import { deriveAlignedTexts } from "./aligned-texts.ts";
+import { askBetweenRows } from "./between-rows.ts";
 import { deriveCommandMetrics } from "./commands.ts";
 import { askCrossings } from "./crossings.ts";
 import { anchorLevels, moveBetweenSteps } from "./deadband-steps.ts";
@@ -52,6 +53,7 @@ const RULES: readonly Rule[] = [
   askListening,
   askSky,
   askFarReadings,
+  askBetweenRows,
   askSignals,
   // The encoder's range must cover the test alarms and the deadbands. A threshold's meaning depends on that range.
   moveBetweenSteps,

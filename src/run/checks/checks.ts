@@ -204,6 +204,8 @@ export function logEndWarnings(
     if (series !== undefined && series.count > 0)
       endUs = Math.max(endUs, series.timeUs(series.count - 1) + sensor.periodUs);
   }
+  // A log of changes may be silent until its end.
+  if (sensor.holdsValues) endUs = Math.max(endUs, sensor.durationUs);
   if (durationUs - endUs <= sensor.periodUs) return [];
   const [log, where] = path.length > 1 ? [`The log of ${path.join(".")}`, " in that group"] : ["The log", ""];
   const text = `${log} ends after ${formatWholeDuration(sensor.durationUs, 2)}; nothing is sampled${where} for the last ${formatWholeDuration(durationUs - endUs, 2)}, and lifetimes are projected from the whole run. Shorten duration.`;

@@ -89,7 +89,7 @@ const RANDOM_COUNT_EXCESS = 0.2;
 /** The lifetime is projected from each node's mean current, which a short run with random gaps estimates poorly. */
 function randomCountWarning(world: World, baseline: WarmupTotals): Diagnostic[] {
   const random = world.spec.nodes.flatMap(({ sensor, battery }, node) =>
-    sensor?.hasRandomGaps && battery ? node : [],
+    sensor?.hasRandomGaps && sensor.log === undefined && battery ? node : [],
   );
   const excessOf = (values: readonly number[]) => values.reduce((a, b) => Math.max(a, b), 0) / meanOf(values) - 1;
   const excess = excessOf(random.map((node) => samplesTaken(world, node)));

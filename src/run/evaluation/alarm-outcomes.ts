@@ -40,7 +40,7 @@ const logAlarmCache = new WeakMap<SensorSeries, Map<string, LogAlarms>>();
 /**
  * The log's alarm at one of its samples.
  * @param ordinal the sample's index in the whole log
- * @returns `undefined` if there is none: the alarm came from a wrap-around or a seam between excerpts
+ * @returns `undefined` if there is none: the alarm came from the replay, as a test alarm does
  */
 function alarmAt(log: LogMapping, ordinal: number, rule: AlarmRule | undefined) {
   const { startUs, endUs, startMs } = cachedLogAlarms(log, rule);

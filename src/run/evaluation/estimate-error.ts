@@ -3,6 +3,7 @@
 import type { TimeQuantiles } from "../base/metric-types.ts";
 import { NumberColumn } from "../base/number-column.ts";
 import type { UpdateSeries } from "../truth/detection.ts";
+import { Seams } from "../truth/seams.ts";
 import type { StateTally } from "../truth/state-tally.ts";
 import type { ReadingErrors } from "./reading-errors.ts";
 
@@ -115,7 +116,8 @@ export class ErrorTotals {
 
 /**
  * Both series are piecewise constant. Simultaneous changes apply together, so an update that arrives as the truth changes causes no error.
- * Gaps in the truth are skipped, and the error restarts after them.
+ * Gaps in the truth are skipped, and the error restarts after them. An estimate from before a log's seam makes the same jump as
+ * the truth, until it is replaced, or is as near to the truth without that jump.
  */
 export class ErrorIntegrator {
   /** This pair's part of the totals of the same names. */
@@ -131,7 +133,12 @@ export class ErrorIntegrator {
   #isInformed = false;
   #nowUs: number;
   #truth = Number.NaN;
+  /** The newest update's value, and the estimate that is judged. They differ only after a seam. */
+  #received = Number.NaN;
   #estimate = Number.NaN;
+  readonly #seams: Seams;
+  /** The stretch of the log in which `#received` needs no jump. */
+  #stretch = 0;
   /** Sampling time of the newest update; before the first update, that of the node's first sample. */
   #takenUs: number;
   /** Start of the current AoI ramp. */
@@ -146,7 +153,15 @@ export class ErrorIntegrator {
    * @param tolerance in the sensor's unit
    * @param warmupUs earlier time is not counted
    */
-  constructor(updates: UpdateSeries, startUs: number, tolerance: number | undefined, sum: ErrorTotals, warmupUs = 0) {
+  constructor(
+    updates: UpdateSeries,
+    startUs: number,
+    tolerance: number | undefined,
+    sum: ErrorTotals,
+    warmupUs = 0,
+    seams = new Seams(),
+  ) {
+    this.#seams = seams;
     this.#warmupUs = warmupUs;
     this.#updates = updates;
     this.#nextUs = this.#arrivalUs(0);
@@ -186,14 +201,25 @@ export class ErrorIntegrator {
     if (hasUpdate || Number.isNaN(truth) !== Number.isNaN(this.#truth)) this.#closeAoiRamp(atUs);
     this.#truth = truth;
     while (this.#nextUs <= atUs) this.#takeUpdate();
+    this.#estimate = this.#carryOverSeams(atUs);
     if (!this.#isInformed && !Number.isNaN(this.#estimate)) this.#recordFirstEstimate(atUs);
     if (this.#tolerance !== undefined) this.#compare(atUs, this.#tolerance, hasUpdate);
   }
 
   #takeUpdate(): void {
-    this.#estimate = this.#updates.value(this.#next);
+    this.#received = this.#updates.value(this.#next);
     this.#takenUs = this.#updates.takenUs(this.#next);
+    this.#stretch = this.#seams.stretchAt(this.#takenUs);
     this.#nextUs = this.#arrivalUs(++this.#next);
+  }
+
+  #carryOverSeams(atUs: number): number {
+    const stretch = this.#seams.stretchAt(atUs);
+    if (stretch === this.#stretch) return this.#received;
+    const carried = this.#received + this.#seams.jumpBetween(this.#stretch, stretch);
+    if (!(Math.abs(this.#received - this.#truth) <= Math.abs(carried - this.#truth))) return carried;
+    this.#stretch = stretch;
+    return this.#received;
   }
 
   #recordFirstEstimate(atUs: number): void {

@@ -23,7 +23,7 @@ import {
   type SubscriberView,
   subscriberView,
 } from "./event-matching.ts";
-import { heartbeatGuarantee } from "./failure-detection.ts";
+import { heartbeatGuarantee, promisedHeartbeats } from "./failure-detection.ts";
 import { findIncidents, matchIncidents, reportsIncidents } from "./incidents.ts";
 import { sharesEvents } from "./sampled-episodes.ts";
 import { SharedEvents } from "./shared-events.ts";
@@ -78,7 +78,8 @@ function evaluateNode(
   outcomes: AlarmOutcomeCollector,
   shared: SharedEvents,
 ): void {
-  const { nodes, durationUs, samplePeriodUs, warmupUs = 0, heartbeats, diedUs, outages } = input;
+  const { nodes, durationUs, samplePeriodUs, warmupUs = 0, diedUs, outages } = input;
+  const heartbeats = promisedHeartbeats(input.heartbeats, nodes[node].sensor);
   const rules = rulesFor(input.rules, node);
   const truth = new GroundTruth(nodes[node], durationUs, samplePeriodUs);
   if (truth.samples === 0) return;
@@ -88,7 +89,8 @@ function evaluateNode(
   }));
   // One pass over the ground truth, which may be costly, serves all subscribers.
   const integrators = pairs.map(
-    ({ estimates }) => new ErrorIntegrator(estimates, truth.startUs, rules.tolerance, totals.errors, warmupUs),
+    ({ estimates }) =>
+      new ErrorIntegrator(estimates, truth.startUs, rules.tolerance, totals.errors, warmupUs, truth.seams),
   );
   const finder = new EventFinder(truth, rules.alarm);
   // A labelled event may never reach the limit, so the alarms are found apart from the events.

@@ -64,7 +64,7 @@ export function matchEvents(
     return detectSubjectEvents(events, sensor!, updates, grace, onMatch, warmupUs);
   }
   if (alarm === undefined) return undefined;
-  const alarms = estimateAlarms(estimates, alarm, durationUs);
+  const alarms = estimateAlarms(estimates, alarm, durationUs, sensor?.seams);
   return detectEvents(events, alarms.updates, { grace, tolerance, warmupUs }, (event, delayUs) => {
     const clearedUs = alarmedUntilUs(alarms.intervals, Math.max(endUs[event], startUs[event] + delayUs));
     onDetected(event, delayUs, staleUs(events, event, clearedUs, durationUs));

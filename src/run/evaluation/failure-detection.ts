@@ -3,6 +3,7 @@
  * the lost connection.
  */
 
+import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { Outage } from "../../../sim/node/outages.ts";
 import type { Heartbeat } from "../../../sim/protocol/framework/protocol-model.ts";
 import { NumberColumn } from "../base/number-column.ts";
@@ -32,6 +33,16 @@ export function heartbeatGuarantee(
     .filter(({ carriedBy }) => carriedBy === "messages" || isBroker)
     .map(({ everyUs, carriedBy }) => ({ everyUs: everyUs === "sample" ? samplePeriodUs : everyUs, carriedBy }))
     .sort((a, b) => a.everyUs - b.everyUs)[0];
+}
+
+/** The heartbeats that a node keeps. Sending every sample promises no interval if its log has no period. */
+export function promisedHeartbeats(
+  heartbeats: readonly Heartbeat[],
+  sensor: SensorSeries | undefined,
+): readonly Heartbeat[] {
+  return sensor?.log?.lacksPeriod
+    ? heartbeats.filter(({ everyUs, isBatched }) => everyUs !== "sample" && !isBatched)
+    : heartbeats;
 }
 
 /** Failure detection statistics over all pairs of a node and an evaluated subscriber. */

@@ -50,7 +50,7 @@ function findArrivals(
   rules: EvaluationRules,
   durationUs: number,
 ): Arrivals {
-  if (rules.alarm !== undefined) return arrivalsByRule(alarms, view.estimates, rules.alarm, durationUs);
+  if (rules.alarm !== undefined) return arrivalsByRule(alarms, view.estimates, rules.alarm, durationUs, node);
   const delaysUs = new Map<number, number>();
   matchEvents(alarms, view, node, { ...rules, grace: Infinity }, durationUs, (at, us) => delaysUs.set(at, us));
   return (alarm) => alarms.startUs[alarm] + (delaysUs.get(alarm) ?? Infinity);
@@ -62,8 +62,9 @@ function arrivalsByRule(
   estimates: UpdateSeries,
   rule: AlarmRule,
   durationUs: number,
+  { sensor }: NodeSpec,
 ): Arrivals {
-  const raised = estimateAlarms(estimates, rule, durationUs).intervals;
+  const raised = estimateAlarms(estimates, rule, durationUs, sensor?.seams).intervals;
   return (alarm) => {
     const startUs = alarms.startUs[alarm];
     const next = bisectFirst(-1, raised.endUs.length, (at) => raised.endUs.at(at) > startUs);
@@ -99,15 +100,16 @@ export function findSlowerAlarm(
   let found = slowest;
   for (const [alarm, startUs] of alarms.startUs.entries()) {
     const first = sensor!.countBefore(startUs);
-    // An alarm from the first reading on has no start.
-    if (startUs < firstUs || first === 0) continue;
+    // An alarm from the first reading on has no start, and nor has one from a log's seam on.
+    if (startUs < firstUs || first === 0 || sensor!.seams?.some(({ atUs }) => atUs === startUs)) continue;
     const arrivalUs = arrivals(alarm);
     // One that may still arrive counts until the end of the run.
     const isLost = arrivalUs === Infinity && alarms.endUs[alarm] + settlingUs < durationUs;
-    // A message is not sampled, and a gap in a log is the logger's absence.
+    // A message or a logged change is not sampled, and a gap in a log is the logger's absence.
     const longestUs = sensor!.hasRandomGaps ? Infinity : ABSENT_PERIODS * samplePeriodUs;
     const sinceUs = startUs - sensor!.timeUs(first - 1);
-    const samplingUs = sensor!.texts ? 0 : sinceUs > longestUs ? samplePeriodUs : sinceUs;
+    const samplingUs =
+      sensor!.texts || (sensor!.log && sensor!.hasRandomGaps) ? 0 : sinceUs > longestUs ? samplePeriodUs : sinceUs;
     const delayS = isLost ? Infinity : (samplingUs + Math.min(arrivalUs, durationUs) - startUs) / US_PER_S;
     if (found !== undefined && delayS < (found.delayS ?? Infinity)) continue;
     const isDown = diedUs[node] <= startUs || outages?.(node).some((down) => isDuring(startUs, down.fromUs, down.toUs));

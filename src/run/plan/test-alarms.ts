@@ -115,7 +115,7 @@ function withAlarms(
   { low, high }: LevelLimits,
   riseUs: number,
 ): SensorSeries {
-  const { count, clockRate, windows, sharedEpisodes, log, hasRandomGaps } = series;
+  const { count, clockRate, windows, sharedEpisodes, log, hasRandomGaps, seams } = series;
   const limit = Number.isFinite(high) ? high : low;
   const spans = tests.map((test) => {
     const first = series.countBefore(test.fromUs - riseUs / 2);
@@ -123,7 +123,7 @@ function withAlarms(
     return { ...test, first, end };
   });
   return {
-    ...{ count, clockRate, sharedEpisodes, log, hasRandomGaps, tests },
+    ...{ count, clockRate, sharedEpisodes, log, hasRandomGaps, seams, tests },
     windows: windows && mergeWindows([...windows, ...tests.map(({ fromUs, untilUs }) => [fromUs, untilUs] as const)]),
     timeUs: (ordinal) => series.timeUs(ordinal),
     countBefore: (atUs) => series.countBefore(atUs),

@@ -12,7 +12,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import type { SettingPath } from "../../scenario/value-error.ts";
 import { SetupError, withSetupErrors } from "../base/setup-error.ts";
 import type { FileTexts } from "./file-texts.ts";
-import { buildOtherSensors, type OtherSensor } from "./other-sensors.ts";
+import { buildOtherSensors, type OtherSensor, readTogether } from "./other-sensors.ts";
 import { buildSensor } from "./sensor.ts";
 
 /** A sensor or traffic generator, with the path of its settings. */
@@ -46,7 +46,7 @@ export function buildNodeSources(settings: Settings, text: FileTexts): NodeSourc
     const first = { settings: own, sensor: buildSensor(own, text, path), path };
     const isEmpty = own.kind === "none";
     const others = isEmpty ? undefined : settings.otherSensors && buildOtherSensors(settings.otherSensors, first, text);
-    return { sensor: first.sensor, path, isEmpty, others };
+    return { ...(others ? readTogether(first.sensor, others) : { sensor: first.sensor, others }), path, isEmpty };
   };
   const build = (
     { sensor, traffic }: { readonly [K in "sensor" | "traffic"]?: Settings[K] | undefined },

@@ -71,8 +71,9 @@ export function buildNodes(
     const index = isGateway ? 0 : sensing++;
     if (sender === undefined) return node;
     const { sensor, path, destinations, others } = sender;
-    // A log of messages has no period, and so no phase.
-    const isAligned = settings.samplingPhase === "aligned" || (sensor.hasRecordedTimes && sensor.texts !== undefined);
+    // A log of messages or of changes has no period, and so no phase.
+    const lacksPeriod = sensor.holdsValues || (sensor.hasRecordedTimes && sensor.texts !== undefined);
+    const isAligned = settings.samplingPhase === "aligned" || lacksPeriod;
     const phase = isAligned ? 0 : uniform(deriveKey(phaseKey, name), 0);
     const phaseUs = Math.floor(phase * sensor.periodUs);
     const key = deriveKey(sensorKey, name);

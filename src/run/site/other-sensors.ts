@@ -21,6 +21,13 @@ interface FirstSensor {
   readonly path: readonly (string | number)[];
 }
 
+/** A node's sensors. In a log of changes, a row of any column is a sample of all. */
+export function readTogether(first: Sensor, others: readonly OtherSensor[]): { sensor: Sensor; others: OtherSensor[] } {
+  const columns = [first, ...others.map(({ sensor }) => sensor)].filter(({ onRowsOf }) => onRowsOf !== undefined);
+  const join = (sensor: Sensor): Sensor => (columns.length > 1 && sensor.onRowsOf?.(columns)) || sensor;
+  return { sensor: join(first), others: others.map((other) => ({ ...other, sensor: join(other.sensor) })) };
+}
+
 /** @throws SetupError if they cannot be read together with that sensor */
 export function buildOtherSensors(
   others: readonly OtherSensorSettings[],

@@ -1,9 +1,11 @@
 /** Applies an alarm rule to a time series, the same way for ground truth and estimates. */
 import { type AlarmLimits, isInAlarm, type LevelLimits } from "../../../models/base/limit-alarm.ts";
 import { RateOfChangeAlarm } from "../../../models/base/rate-of-change-alarm.ts";
+import type { Seam } from "../../../models/sensor/sensor.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { NumberColumn } from "../base/number-column.ts";
 import type { AlarmUpdates, UpdateSeries } from "./detection.ts";
+import { Seams } from "./seams.ts";
 
 /** The scenario's alarm rule; exactly one condition is set. */
 export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;
@@ -19,13 +21,15 @@ export class AlarmIntervals {
   /** Maximal, non-empty intervals in time order. */
   readonly startUs = new NumberColumn();
   readonly endUs = new NumberColumn();
-  readonly #alarmedUntil: AlarmedUntil;
+  readonly #rule: AlarmRule;
+  #alarmedUntil: AlarmedUntil;
   #sinceUs = Number.NaN;
   #untilUs = Number.NEGATIVE_INFINITY;
   /** Start of the current data gap; `Infinity` outside one. */
   #gapStartUs = Number.POSITIVE_INFINITY;
 
   constructor(rule: AlarmRule) {
+    this.#rule = rule;
     this.#alarmedUntil = alarmedUntil(rule);
   }
 
@@ -53,6 +57,13 @@ export class AlarmIntervals {
     if (this.#untilUs < atUs) this.#close(this.#untilUs);
     this.#alarmedUntil(atUs, Number.NaN);
     this.#gapStartUs = atUs;
+  }
+
+  /** Makes an alarm on a rate forget all earlier values. @param held the one with which the next is compared */
+  restartRate(atUs: number, held = Number.NaN): void {
+    if (this.#rule.rate === undefined) return;
+    this.#alarmedUntil = alarmedUntil(this.#rule);
+    this.#alarmedUntil(atUs, held);
   }
 
   /** Ends the series and any active alarm. */
@@ -121,12 +132,24 @@ export class EstimateAlarms {
   }
 }
 
-/** Computes an estimate's alarms. Of simultaneous updates, the last counts. */
-export function estimateAlarms(updates: UpdateSeries, rule: AlarmRule, endUs: number): EstimateAlarms {
+/** Computes an estimate's alarms. Of simultaneous updates, the last counts. The jump at a log's seam is no change. */
+export function estimateAlarms(
+  updates: UpdateSeries,
+  rule: AlarmRule,
+  endUs: number,
+  ofLog?: readonly Seam[],
+): EstimateAlarms {
   const alarms = new EstimateAlarms(rule);
+  const seams = new Seams(ofLog);
+  let stretch = 0;
+  let last = Number.NaN;
   for (let i = 0; i < updates.length; i++) {
     if (i + 1 < updates.length && updates.atUs(i + 1) === updates.atUs(i)) continue;
-    alarms.step(updates.atUs(i), updates.value(i), updates.takenUs(i));
+    const own = seams.stretchAt(updates.takenUs(i));
+    if (own !== stretch) alarms.intervals.restartRate(updates.atUs(i), last + seams.jumpBetween(stretch, own));
+    stretch = own;
+    last = updates.value(i);
+    alarms.step(updates.atUs(i), last, updates.takenUs(i));
   }
   alarms.intervals.end(endUs);
   return alarms;

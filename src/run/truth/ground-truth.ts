@@ -7,6 +7,7 @@ import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NumberColumn } from "../base/number-column.ts";
 import { AlarmIntervals, type AlarmRule } from "./alarm-intervals.ts";
 import type { EventIntervals } from "./detection.ts";
+import { Seams } from "./seams.ts";
 import { stateChanges } from "./state-changes.ts";
 import { groupOfWindow } from "./state-tally.ts";
 import { subjectEvents } from "./subject-events.ts";
@@ -21,7 +22,8 @@ export type TruthStep = (atUs: number, value: number) => void;
 /**
  * One node's ground truth: each sample's value holds until the next, from the first after boot. It ends when a fault destroys the
  * node, which no protocol can prevent. It continues through an outage and after the battery is empty, as the monitored machine does.
- * If samples are over three periods apart, it is undefined from one period after the first until the next.
+ * If samples are over three periods apart, it is undefined from one period after the first until the next, unless gaps are normal
+ * for its sensor.
  */
 export class GroundTruth {
   /** Time of the first sample; `endUs` if there is none. */
@@ -31,6 +33,7 @@ export class GroundTruth {
   /** Whether values are subject numbers, which are categorical. */
   readonly isOfSubjects: boolean;
   readonly eventLimits: LogMapping["eventLimits"];
+  readonly seams: Seams;
   readonly #node: Sensing;
   readonly #first: number;
   readonly #periodUs: number;
@@ -47,6 +50,7 @@ export class GroundTruth {
         : toSimulationUs(periodUs, sensor?.clockRate ?? 1);
     this.isOfSubjects = sensor !== undefined && isSymbolic(sensor);
     this.eventLimits = sensor?.log?.eventLimits;
+    this.seams = new Seams(sensor?.seams);
     this.#first = sensor?.countBefore(bootUs) ?? 0;
     // Generated traffic measures nothing.
     this.samples =
@@ -143,6 +147,7 @@ export class EventFinder {
   /** The last reading, and the one before the current alarm. */
   #last = Number.NaN;
   #preAlarmValue = Number.NaN;
+  #stretch = 0;
 
   /** @param readsLabels false to find the alarm intervals even if there are labelled windows */
   constructor(truth: GroundTruth, rule: AlarmRule | undefined, readsLabels = true) {
@@ -159,6 +164,9 @@ export class EventFinder {
   step(atUs: number, value: number): void {
     const intervals = this.#intervals;
     if (intervals === undefined) return;
+    const stretch = this.#truth.seams.stretchAt(atUs);
+    if (stretch !== this.#stretch) intervals.restartRate(atUs);
+    this.#stretch = stretch;
     if (Number.isNaN(value)) intervals.pause(atUs);
     else intervals.step(atUs, value);
     this.#recordPreAlarm(intervals);

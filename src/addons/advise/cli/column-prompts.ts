@@ -21,6 +21,7 @@ const PLACEHOLDERS: { readonly [flag in ColumnQuestion["flag"]]: string } = {
   event: "COLUMN=VALUE",
   decimal: "SEPARATOR",
   "far-readings": "KIND",
+  "between-rows": "KIND",
 };
 
 /**

@@ -36,8 +36,9 @@ export function detectColumns(text: LogText, fileName: string, hints: LogHints):
       cause: `--value names ${names.length} columns, and a node has at most ${1 + OTHER_SENSORS_MAX} sensors`,
       cure: "Name fewer",
     });
-  const [first, ...others] = names.map((value) => {
-    const log = detectAnyLog(text, fileName, { ...hints, value });
+  const [first, ...others] = names.map((value, at) => {
+    // A further column always holds its readings.
+    const log = detectAnyLog(text, fileName, { ...hints, value, ...(at > 0 && { betweenRows: "held" }) });
     if (!("texts" in log)) return log;
     throw new LogError({ path: "value", cause: `${value} holds messages, and not readings`, cure: "Leave it out" });
   });

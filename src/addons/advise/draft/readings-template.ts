@@ -37,11 +37,12 @@ export function renderNumericScenario(
 ): string {
   const { noiseBand } = summary;
   const deadband = draftDeadband(log, summary);
-  const { farReadings } = log;
+  const { farReadings, betweenRows } = log;
+  const period = betweenRows === "held" ? "" : `, one every ${duration(log.recordings.periodUs / 1e6)}`;
   const { timestamp, value, node } = log.columns;
   const basis = deadband === noiseBand ? "just covers the log's noise" : "is the finest that the log's range allows";
-  return `${openingLines(log, SHARED_LOG_NODES, "readings", `, one every ${duration(log.recordings.periodUs / 1e6)}`)}
-${sensorLines(log, { kind: "csv", file: path, timestamp, value, node, farReadings })}
+  return `${openingLines(log, SHARED_LOG_NODES, "readings", period)}
+${sensorLines(log, { kind: "csv", file: path, timestamp, value, node, farReadings, betweenRows })}
 ${otherSensors}audience:
   tolerance: ${withUnit(noiseBand, unit)} # a smaller error counts as correct
 ${alarm === undefined ? "" : alarmLines(alarm)}

@@ -10,6 +10,7 @@ import { DATE_ORDERS, type LogHints, resolveDeclined } from "../../../input/log/
 import { isNewestFirst } from "../../../input/log/time-column.ts";
 import { rejectUnsupportedFormat } from "../../../input/log/unsupported-formats.ts";
 import { isLineFormat, readTextPrefix, type TableFormat } from "../../recordings/models/api.ts";
+import { findBetweenRowsQuestion, foreseeBetweenRowsQuestions } from "./between-rows-question.ts";
 import { holdsReadings } from "./column-content.ts";
 import { assignRoles, type ColumnRoles } from "./column-roles.ts";
 import { settleFarReadings } from "./far-question.ts";
@@ -17,6 +18,7 @@ import { findTimedTable } from "./find-table.ts";
 import { foreseeFarQuestions } from "./foresee-far.ts";
 import { findLogTable, type LogTable, layoutFormat } from "./log-table.ts";
 import { OpenQuestionsError } from "./open-questions.ts";
+import type { OpenedLog } from "./read-full-log.ts";
 import { type DetectedTextLog, readMessages } from "./read-messages.ts";
 import { type DetectedLog, readReadings } from "./read-readings.ts";
 import { askSplitDecimals } from "./split-decimals.ts";
@@ -27,16 +29,26 @@ import { askSplitDecimals } from "./split-decimals.ts";
  * @throws SettingError if it is unreadable
  */
 export function detectAnyLog(text: LogText, fileName: string, hints: LogHints): DetectedLog | DetectedTextLog {
-  const log = openLog(text, fileName, hints, findLogTable, hints.farReadings === undefined);
+  const log = openLog(text, fileName, hints, findLogTable, true);
   const [value] = log.roles.values;
   if (value.kind !== "text" || (!isLineFormat(log.format.separator) && holdsReadings(value)))
-    return settleFarReadings(readReadings(log), text, hints.farReadings);
-  if (hints.farReadings === undefined) return readMessages(log);
+    return settleReadings(readReadings(log), text, hints);
+  if ((hints.farReadings ?? hints.betweenRows) === undefined) return readMessages(log);
   throw new LogError({
     path: "value",
-    cause: `--far-readings is for a log of readings, but ${quotedCells([value.name])} of ${fileName} holds messages`,
+    cause: `--${hints.farReadings ? "far-readings" : "between-rows"} is for a log of readings, but ${quotedCells([value.name])} of ${fileName} holds messages`,
     cure: "Omit it, or name a column of numbers with --value",
   });
+}
+
+/** @throws OpenQuestionsError with all that the hints leave open about the readings */
+function settleReadings(log: DetectedLog, text: LogText, { farReadings, betweenRows }: LogHints): DetectedLog {
+  const askPauses = (read: DetectedLog): readonly ColumnQuestion[] =>
+    betweenRows === undefined ? [findBetweenRowsQuestion(read) ?? []].flat() : [];
+  const settled = settleFarReadings(log, text, farReadings, () => askPauses(log));
+  const open = askPauses(settled);
+  if (open.length > 0) throw new OpenQuestionsError(open, log.fileName);
+  return { ...settled, ...(betweenRows && { betweenRows }) };
 }
 
 /** Like {@link detectAnyLog}, for a log that must hold readings. Its far readings are left to the sensor that replays it. */
@@ -50,14 +62,14 @@ export function detectTextLog(text: LogText, fileName: string, hints: LogHints =
   return readMessages(openLog(text, fileName, hints, findLogTable));
 }
 
-/** @param asksFar whether the questions about far readings join those about the columns */
+/** @param foresees whether the questions about the readings join those about the columns */
 function openLog(
   text: LogText,
   fileName: string,
   requested: LogHints,
   findTable: typeof findLogTable,
-  asksFar = false,
-) {
+  foresees = false,
+): OpenedLog {
   rejectUnsupportedFormat(text.slice(0, 256), fileName);
   readTextPrefix(text.pieces(), fileName);
   const { logTable, timeQuestions } = findTableOrAsk((hints) => findTable(text, fileName, hints), requested);
@@ -66,8 +78,11 @@ function openLog(
   const mayBeReadings = roles.candidates.some(holdsReadings) && !isLineFormat(logTable.table.separator);
   const open = [...timeQuestions, ...questions, ...(mayBeReadings ? askSplitDecimals(logTable, hints, fileName) : [])];
   if (open.length > 0) {
-    const far = mayBeReadings && asksFar ? foreseeFarQuestions({ text, fileName, logTable, roles }, open) : [];
-    throw new OpenQuestionsError([...open, ...far], fileName);
+    if (!mayBeReadings || !foresees) throw new OpenQuestionsError(open, fileName);
+    const far = hints.farReadings ? [] : foreseeFarQuestions({ text, fileName, logTable, roles }, open);
+    const read = (answers: LogHints) => readReadings(openLog(text, fileName, { ...requested, ...answers }, findTable));
+    const pauses = hints.betweenRows ? [] : foreseeBetweenRowsQuestions(open, text.length, read);
+    throw new OpenQuestionsError([...open, ...far, ...pauses], fileName);
   }
   const format: TableFormat = {
     ...layoutFormat(logTable),

@@ -7,15 +7,23 @@ import { type FarRows, findFarRows, readCsvLog } from "../../recordings/models/a
 import { OpenQuestionsError } from "./open-questions.ts";
 import type { DetectedLog } from "./read-readings.ts";
 
-/** @throws OpenQuestionsError if the log has far readings, and there is no answer */
-export function settleFarReadings(log: DetectedLog, text: LogText, answer: FarReadingAnswer | undefined): DetectedLog {
+/**
+ * @param askFurther gives the questions that are asked together with this one
+ * @throws OpenQuestionsError if the log has far readings, and there is no answer
+ */
+export function settleFarReadings(
+  log: DetectedLog,
+  text: LogText,
+  answer: FarReadingAnswer | undefined,
+  askFurther: () => readonly ColumnQuestion[],
+): DetectedLog {
   const { fileName, columns, format } = log;
   const far = findFarRows(log.recordings.nodes, fileName);
   if (far === undefined)
     return answer === undefined
       ? log
       : { ...log, notes: [...log.notes, "--far-readings has no effect: no reading lies far from the rest"] };
-  if (answer === undefined) throw new OpenQuestionsError([toFarQuestion(far)], fileName);
+  if (answer === undefined) throw new OpenQuestionsError([toFarQuestion(far), ...askFurther()], fileName);
   if (answer === "events") return { ...log, farReadings: answer };
   const pieces = { [Symbol.iterator]: () => text.pieces()[Symbol.iterator]() };
   const { rows, recordings } = readCsvLog(pieces, fileName, columns, format, answer);

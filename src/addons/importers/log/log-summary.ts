@@ -43,6 +43,8 @@ export interface LogSummary {
   readonly empty: number;
   /** Median step between readings of a node. */
   readonly periodS: number;
+  /** Present if each value holds until the next row. */
+  readonly holdsValues?: true;
   /** From the first to the last reading. */
   readonly spanS: number;
   readonly first: LogReading;
@@ -53,9 +55,17 @@ export interface LogSummary {
 }
 
 /** What a run would say about a log's rows and gaps. */
-export function diagnoseRows({ fileName, rows, recordings }: DetectedLog): Diagnostic[] {
+export function diagnoseRows({ fileName, rows, recordings, betweenRows }: DetectedLog): Diagnostic[] {
   const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
-  return traceWarnings({ fileName, rows, recordings, gaps, traces: [], noun: "reading" });
+  return traceWarnings({
+    fileName,
+    rows,
+    recordings,
+    gaps,
+    holdsValues: betweenRows === "held",
+    traces: [],
+    noun: "reading",
+  });
 }
 
 export function summarizeLog(
@@ -66,12 +76,14 @@ export function summarizeLog(
   const { first, last, min, max } = findBounds(detected);
   const { otherValues } = detected;
   const named = rows.nodeNames?.map((name, at) => ({ name, timesUs: recordings.nodes[at].timesUs })) ?? [];
-  const notes = [...detected.notes, ...describeSilentNodes(named)];
+  const holdsValues = detected.betweenRows === "held";
+  const notes = [...detected.notes, ...(holdsValues ? [] : describeSilentNodes(named))];
   return {
     ...{ file: fileName, time: columns.timestamp, timeForm: format.time, value: columns.value, unit: unit ?? null },
     ...{ node: columns.node ?? null, zone: format.zone ?? null, metric: format.metric ?? null },
     ...{ otherValues, rows: rows.values.length, nodes: rows.nodeNames ?? [] },
     ...{ leftOut: rows.skipped.count, empty: rows.emptyCount, periodS: recordings.periodUs / 1e6 },
+    ...(holdsValues && { holdsValues }),
     ...{ spanS: (last.us - first.us) / 1e6, first: first.reading, last: last.reading, min, max },
     diagnostics: [
       ...notes.map((note) => diagnose("log-reading", `${capital(note)}.`, { values: { file: fileName } })),
@@ -138,7 +150,7 @@ export function formatLogSummary(log: LogSummary): string {
     nodes.length === 0 ? "" : ` of ${formatCountOf(nodes.length, "node")}${node === null ? "" : ` (${node})`}`;
   const why = empty === leftOut ? "missing" : "missing or unreadable";
   const missingText = leftOut === 0 ? "" : ` ${formatCountOf(leftOut, "reading")} ${why}.`;
-  const steps = `${duration(spanS)}, one every ${duration(periodS)}`;
+  const steps = `${duration(spanS)}, ${log.holdsValues ? "each held until the next" : `one every ${duration(periodS)}`}`;
   return printable(
     `${file}: ${formatCountOf(rows, "reading")} of ${quantityText}${nodesText} over ${steps}; first ${formatReading(first)}, last ${formatReading(last)}; from ${min} to ${max}.${missingText}`,
   );

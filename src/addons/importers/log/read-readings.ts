@@ -1,6 +1,7 @@
 /** Reads a log of readings whose columns have their roles, and detects the notation of its numbers. */
 
 import { unitInName } from "../../../../models/data/table/number.ts";
+import type { BetweenRowsAnswer } from "../../../../models/sensor/between-rows.ts";
 import type { FarReadingAnswer } from "../../../../models/sensor/far-readings.ts";
 import type { Column } from "../../../input/log/column.ts";
 import { LogError, quotedCells } from "../../../input/log/log-error.ts";
@@ -17,6 +18,8 @@ export interface DetectedLog extends ParsedLog {
   readonly otherValues: readonly string[];
   /** Present if the file has far readings. */
   readonly farReadings?: FarReadingAnswer;
+  /** Present if the user has said what lies between the rows. */
+  readonly betweenRows?: BetweenRowsAnswer;
 }
 
 /** @throws SettingError if the log is unreadable, or a hint is for messages */

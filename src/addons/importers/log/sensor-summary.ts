@@ -9,12 +9,21 @@ import { formatLogSummary, summarizeLog } from "./log-summary.ts";
 export function summariseCsvSensor(...[sensor, unit, text, build]: Parameters<Importers["summariseLog"]>) {
   if (!hasKind(sensor, "csv")) return undefined;
   const fileName = baseName(sensor.file);
-  const { timestamp, value, node } = sensor;
+  const { timestamp, value, node, betweenRows } = sensor;
   const columns = { timestamp, value, node };
   const chunks = text.long?.(sensor.file) ?? [text(sensor.file)];
   const format = sensor.format ?? defaultFormat(chunks, fileName, columns);
   const { rows, recordings } = (build() as CsvSensor).log;
   const nothingElse = { otherValues: [], notes: [] };
-  const summary = summarizeLog({ fileName, columns, format, rows, recordings, unit, ...nothingElse });
+  const summary = summarizeLog({
+    fileName,
+    columns,
+    format,
+    rows,
+    recordings,
+    unit,
+    ...(betweenRows && { betweenRows }),
+    ...nothingElse,
+  });
   return { data: { ...summary, minimum: summary.min, maximum: summary.max }, line: formatLogSummary(summary) };
 }

@@ -104,6 +104,11 @@ export const LOG_FORMAT_FIELDS: readonly FormField[] = [
     label: "Readings far from the rest are",
     options: { "": "ask", faults: "faults", events: "real events" },
   },
+  {
+    name: "between-rows",
+    label: "Between rows, values are",
+    options: { "": "ask", held: "held", missing: "missing" },
+  },
 ];
 
 const FIELDS_BY_NAME = new Map(

@@ -118,8 +118,13 @@ function createForm(presets: FormValues, values = presets) {
 function toParseOptions(values: FormValues): UploadedLog["hints"] {
   const { timestamp, value, node, event, metric, timezone, decimal } = values;
   const hints = { timestamp, value, node, event, metric, timezone, decimal };
-  const { "end-time": endTime, "date-order": dateOrder, "far-readings": farReadings } = values;
-  return { ...hints, endTime, dateOrder, farReadings } as UploadedLog["hints"];
+  const {
+    "end-time": endTime,
+    "date-order": dateOrder,
+    "far-readings": farReadings,
+    "between-rows": betweenRows,
+  } = values;
+  return { ...hints, endTime, dateOrder, farReadings, betweenRows } as UploadedLog["hints"];
 }
 
 function toAdviceOptions(values: FormValues) {

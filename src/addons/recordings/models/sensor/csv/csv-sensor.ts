@@ -6,14 +6,15 @@ import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { baseName } from "../../../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../../../models/data/table/number.ts";
 import { mergeWindows } from "../../../../../../models/sensor/alarm-windows.ts";
+import { BETWEEN_ROWS_ANSWERS, type BetweenRowsAnswer } from "../../../../../../models/sensor/between-rows.ts";
 import { FAR_READING_ANSWERS, type FarReadingAnswer } from "../../../../../../models/sensor/far-readings.ts";
 import { ABSENT_PERIODS, type Sensor, type SensorContext } from "../../../../../../models/sensor/sensor.ts";
-import type { Recording } from "../../recording/recording.ts";
+import type { Recording, Recordings } from "../../recording/recording.ts";
 import { readWindows } from "../../recording/windows-file.ts";
 import { formatParameters } from "../../table/format.ts";
 import { readCsvLog, type SummarisedLog, tallyRows } from "./csv-log.ts";
 import { headingUnitWarnings } from "./csv-warnings.ts";
-import { onClockOf } from "./further-column.ts";
+import { joinClocks, onClockOf } from "./further-column.ts";
 import { partsParameter } from "./log-excerpts.ts";
 import { logSensor } from "./log-sensor.ts";
 
@@ -25,7 +26,7 @@ export interface ChangeRule {
   readonly change: number;
   /** Time for which the threshold must stay exceeded. */
   readonly holdUs: number;
-  /** A longer gap between samples counts as sensor absence. */
+  /** A longer gap between samples counts as sensor absence. `Infinity` if values hold between the samples. */
   readonly absentAfterUs: number;
 }
 
@@ -34,7 +35,7 @@ export interface ChangeRule {
  * The state h starts as the first sample. A departure begins at a sample x with |x − h| > change and continues while samples exceed the
  * threshold on the same side. A sample beyond the opposite threshold starts a new departure; any other ends it. The first sample at least
  * `hold` after the start confirms the change and becomes the new h. A gap restarts the departure. With `hold` 0, every departing sample is
- * a change.
+ * a change. Where values hold, the end of `hold` confirms a change without a sample.
  * A change's window spans the first to the confirming sample, inclusive; staying in the new state is not an alarm.
  * @returns windows [start, end) in time order, each ending 1 µs after the confirming sample
  */
@@ -53,6 +54,10 @@ export function detectStateChanges(timesUs: Float64Array, values: Float64Array, 
     side = newSide;
     if (side !== 0 && timeUs - beganUs >= holdUs) {
       windows.push([beganUs, timeUs + 1]);
+      held = values[k];
+      side = 0;
+    } else if (side !== 0 && absentAfterUs === Infinity && (timesUs[k + 1] ?? Infinity) > beganUs + holdUs) {
+      windows.push([beganUs, beganUs + holdUs + 1]);
       held = values[k];
       side = 0;
     }
@@ -96,6 +101,12 @@ export const csvParameters = describe({
     optional: true,
     doc: "What the readings are that lie far from the rest of the log: faults, which count as missing, or real events. It is asked for if there are any.",
   },
+  betweenRows: {
+    type: "choice",
+    options: Object.keys(BETWEEN_ROWS_ANSWERS) as BetweenRowsAnswer[],
+    optional: true,
+    doc: "held: each value holds until the next row, as in a log of changes; missing: a pause of over three periods is a gap in the readings. It is asked for if the log has no period, and is otherwise missing.",
+  },
   windows: {
     type: "file",
     optional: true,
@@ -123,7 +134,11 @@ export const csvParameters = describe({
 });
 
 /** It keeps what a summary of its log needs, so that no command parses the log again. */
-export type CsvSensor = Sensor & { readonly log: SummarisedLog };
+export type CsvSensor = Sensor & {
+  readonly log: SummarisedLog;
+  /** Its column at the times of its own rows. */
+  readonly column: SummarisedLog;
+};
 
 /** The catalogue entry `csv`. See {@link logSensor}. */
 export const csv = defineModel({
@@ -132,6 +147,7 @@ export const csv = defineModel({
   parameters: csvParameters,
   build(settings, context: SensorContext): CsvSensor {
     const { file, timestamp, value, node, speedup, parts, format, farReadings, windows, truth } = settings;
+    const holdsValues = settings.betweenRows === "held";
     const fileName = baseName(file);
     const pieces = context.long?.(file) ?? [context.text(file)];
     const own = readCsvLog(pieces, fileName, { timestamp, value, node }, format, farReadings);
@@ -154,19 +170,41 @@ export const csv = defineModel({
         expected: "one ground truth: windows or truth, not both",
       });
     }
-    const rule = truth && { change: truth.change, holdUs: truth.hold, absentAfterUs: ABSENT_PERIODS * periodUs };
+    const absentAfterUs = holdsValues ? Infinity : ABSENT_PERIODS * periodUs;
+    const rule = truth && { change: truth.change, holdUs: truth.hold, absentAfterUs };
     const eventLimits = far && farReadings === "events" ? [far.limits] : undefined;
     const annotate = ({ timesUs, values }: Recording) => ({
       windows: rule === undefined ? listed?.windows : detectStateChanges(timesUs, values, rule),
     });
-    return {
-      ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, listed, eventLimits, noun: "reading" }),
+    const replay = (replayed: Recordings) =>
+      logSensor({
+        fileName,
+        rows,
+        recordings: replayed,
+        annotate,
+        speedup,
+        parts,
+        holdsValues,
+        listed,
+        eventLimits,
+        noun: "reading",
+      });
+    const column = { rows: tallyRows(own.rows), recordings: own.recordings };
+    const sensor: CsvSensor = {
+      ...replay(recordings),
       // The first column's warnings describe the log's times.
       ...(first && { diagnostics: [] }),
       ...(far && farReadings !== "faults" && { farReadingsQuestion: far.question }),
       log: { rows: tallyRows(rows), recordings },
+      column,
       statesUnit: value.split(" + ").some(unitInName),
       unitWarnings: (sensorUnit) => headingUnitWarnings(value, sensorUnit),
     };
+    if (!holdsValues) return sensor;
+    const onRowsOf = (columns: readonly Sensor[]): Sensor => {
+      const clock = joinClocks(columns.map((other) => (other as CsvSensor).column));
+      return { ...sensor, ...replay(onClockOf(clock, column, value)), diagnostics: sensor.diagnostics };
+    };
+    return { ...sensor, onRowsOf };
   },
 });

@@ -1,8 +1,9 @@
 /** Warnings about irregularities in a replayed log file. */
 
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
-import { formatCountOf, formatShare } from "../../../../../../models/base/number-format.ts";
+import { duration, formatCountOf, formatShare } from "../../../../../../models/base/number-format.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
+import { US_PER_S } from "../../../../../../models/base/units.ts";
 import { quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../../../models/data/table/number.ts";
 import { skippedWarnings } from "../../../../../../models/data/table/skipped-rows.ts";
@@ -20,7 +21,15 @@ export interface Gaps {
   readonly longestUs: number;
   /** The share of the nodes' time that they take. */
   readonly share: number;
+  /** Whether they are too long or too many for a periodic log with outages. */
+  readonly lacksPeriod: boolean;
 }
+
+/** Gaps that take more of the time than this decide the lifetimes. Our choice. */
+const MAX_GAP_SHARE = 0.5;
+/** Of changes at random times, an eighth follow a gap, and those gaps take 38 % of the time. Outages are rarer. Our choices. */
+const MAX_GAPS_PER_STEP = 0.05;
+const MAX_OUTAGES = 2;
 
 /** Finds intervals between a node's samples that exceed `absentAfterUs`, in log time. */
 export function findGaps({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: number): Gaps {
@@ -28,8 +37,11 @@ export function findGaps({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: nu
   let longestUs = 0;
   let gapsUs = 0;
   let spansUs = 0;
+  let steps = 0;
   for (const { timesUs, lines } of nodes) {
+    if (timesUs.length === 0) continue;
     spansUs += timesUs.at(-1)! - timesUs[0];
+    steps += timesUs.length - 1;
     for (let k = 1; k < timesUs.length; k++) {
       const stepUs = timesUs[k] - timesUs[k - 1];
       if (stepUs <= absentAfterUs) continue;
@@ -38,7 +50,22 @@ export function findGaps({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: nu
       gapsUs += stepUs;
     }
   }
-  return { lines: tally, longestUs, share: gapsUs / (spansUs || 1) };
+  const share = gapsUs / (spansUs || 1);
+  const lacksPeriod = share > MAX_GAP_SHARE || tally.count > Math.max(MAX_OUTAGES, MAX_GAPS_PER_STEP * steps);
+  return { lines: tally, longestUs, share, lacksPeriod };
+}
+
+/** Asks whether the values of a log without a period hold between its rows; `undefined` for any other log. */
+export function wordBetweenRowsQuestion({
+  fileName,
+  rows,
+  recordings,
+  gaps,
+}: Pick<TraceWarningInput, "fileName" | "rows" | "recordings" | "gaps">): string | undefined {
+  // Several nodes' rows that are read as one have a false period, and a warning of their own.
+  if (!gaps.lacksPeriod || rows.likelyNodeColumn !== undefined) return undefined;
+  const [usual, longest] = [recordings.periodUs, gaps.longestUs].map((us) => duration(us / US_PER_S));
+  return `The rows of ${fileName} are typically ${usual} apart, but pauses of up to ${longest} take ${formatShare(gaps.share)} of the time. Does a value hold until the next row, or are readings missing?`;
 }
 
 /** Ground-truth windows read from a file. */
@@ -55,6 +82,8 @@ export interface TraceWarningInput {
   readonly rows: Rows;
   readonly recordings: Recordings;
   readonly gaps: Gaps;
+  /** Set if each value holds until the next row, so that a gap lacks nothing. */
+  readonly holdsValues?: boolean | undefined;
   /** Set if the ground truth comes from a windows file. */
   readonly listed?: ListedWindows | undefined;
   /** Each node's replayed trace; empty if nothing is replayed. */
@@ -195,10 +224,9 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
 /** Rows come in bursts if this share of them repeats a time, or follows a gap, of which the longest takes this many periods. Our choices. */
 const BURSTY_SHARE = 0.1;
 const BURSTY_RATIO = 10_000;
-/** Gaps that take more of the time than this decide the lifetimes. Our choice. */
-const MAX_GAP_SHARE = 0.5;
 
-function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: TraceWarningInput): Diagnostic[] {
+function readingWarnings(input: TraceWarningInput): Diagnostic[] {
+  const { fileName, rows, recordings, gaps, holdsValues, listed, traces } = input;
   const diagnostics: Diagnostic[] = [];
   const first = rows.values[0];
   if (rows.values.every((value) => value === first))
@@ -209,7 +237,7 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
         { path: "sensor.value", values: { file: fileName, value: first } },
       ),
     );
-  if (gaps.lines.count > 0)
+  if (gaps.lines.count > 0 && !holdsValues)
     diagnostics.push(
       diagnose(
         "log-gaps",
@@ -224,8 +252,7 @@ function readingWarnings({ fileName, rows, recordings, gaps, listed, traces }: T
   if (areAtOnce || (gaps.lines.count >= leastCount && gaps.longestUs > BURSTY_RATIO * periodUs)) {
     const text = `${fileName}: the rows come in bursts, ${areAtOnce ? "with equal times" : `${seconds(periodUs)} apart`}. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
     diagnostics.push(diagnose("log-reading", text, { level: "warning", values: { file: fileName } }));
-  } else if (gaps.share > MAX_GAP_SHARE && rows.likelyNodeColumn === undefined) {
-    // Several nodes' rows that are read as one have a false period, and a warning of their own.
+  } else if (gaps.share > MAX_GAP_SHARE && !holdsValues && rows.likelyNodeColumn === undefined) {
     const text = `${fileName}: gaps take ${formatShare(gaps.share)} of the time. Nodes take no readings there, which lengthens the lifetimes and hides differences. If the sensor would have gone on, use a part of the log without gaps (sensor.parts).`;
     diagnostics.push(
       diagnose("log-reading", text, { level: "warning", values: { file: fileName, share: gaps.share } }),

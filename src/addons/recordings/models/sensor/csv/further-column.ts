@@ -13,7 +13,7 @@ export function onClockOf(first: SummarisedLog, own: SummarisedLog, column: stri
   const { nodeNames } = first.rows;
   const shiftUs = own.recordings.originUs - first.recordings.originUs;
   const nodes = first.recordings.nodes.map((clock, node) => {
-    const recording = own.recordings.nodes[own.rows.nodeNames?.indexOf(nodeNames?.[node] ?? "") ?? 0];
+    const recording = recordingOf(own, nodeNames?.[node]);
     if (recording !== undefined) return { ...clock, values: holdValues(clock, recording, shiftUs) };
     throw new SettingError({
       path: "value",
@@ -23,6 +23,31 @@ export function onClockOf(first: SummarisedLog, own: SummarisedLog, column: stri
     });
   });
   return { ...first.recordings, nodes };
+}
+
+/** The first column's log, with the times of the others' rows too. A node still begins with its first column's first row. */
+export function joinClocks([first, ...others]: readonly SummarisedLog[]): SummarisedLog {
+  const nodes = first.recordings.nodes.map((clock, node): Recording => {
+    const lineByTime = new Map(Array.from(clock.timesUs, (atUs, row) => [atUs, clock.lines[row]]));
+    const taken = new Set(clock.lines);
+    for (const own of others) {
+      const { timesUs, lines } = recordingOf(own, first.rows.nodeNames?.[node])!;
+      const shiftUs = own.recordings.originUs - first.recordings.originUs;
+      for (const [row, line] of lines.entries()) {
+        const atUs = timesUs[row] + shiftUs;
+        if (!taken.has(line) && atUs > clock.timesUs[0]) lineByTime.getOrInsert(atUs, line);
+        taken.add(line);
+      }
+    }
+    const timesUs = Float64Array.from(lineByTime.keys()).sort();
+    const joined = { ...clock, timesUs, lines: Uint32Array.from(timesUs, (atUs) => lineByTime.get(atUs)!) };
+    return { ...joined, values: holdValues(joined, clock, 0) };
+  });
+  return { rows: first.rows, recordings: { ...first.recordings, nodes } };
+}
+
+function recordingOf({ rows, recordings }: SummarisedLog, node = ""): Recording | undefined {
+  return recordings.nodes[rows.nodeNames?.indexOf(node) ?? 0];
 }
 
 /** Times are repaired for each column alone, so a row that has both readings is found by its line. */

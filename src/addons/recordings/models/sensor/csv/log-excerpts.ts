@@ -9,6 +9,13 @@ import { firstNotBefore, type RecordingAnnotations } from "./trace.ts";
 /** Sorted, disjoint intervals [from, to) in µs since the log's first row. */
 export type LogExcerpts = readonly TimeWindow[];
 
+/** The excerpts of a replay. */
+export interface ReplayedParts {
+  readonly parts: LogExcerpts;
+  /** If set, each begins with the value that holds at its start. */
+  readonly holdsValues?: boolean | undefined;
+}
+
 export const partsParameter = setting({
   type: "list",
   minimumLength: 1,
@@ -26,7 +33,9 @@ export const partsParameter = setting({
  * Validates the excerpts.
  * @throws SettingError if they overlap, extend beyond the log or contain no rows
  */
-export function checkParts(parts: LogExcerpts, { nodes, periodUs }: Recordings, fileName: string): void {
+export function checkParts(replayed: ReplayedParts, { nodes, periodUs }: Recordings, fileName: string): void {
+  const { parts } = replayed;
+  const ranges = nodes.map(({ timesUs }) => rowRanges(timesUs, replayed));
   const lengthUs = nodes.reduce((longest, { timesUs }) => Math.max(longest, timesUs.at(-1)!), 0) + periodUs;
   parts.forEach(([from, to], i) => {
     const part = `the part from ${formatInUnit(from, 6, ["d", "h", "min", "s"])} to ${formatInUnit(to, 6, ["d", "h", "min", "s"])}`;
@@ -40,7 +49,7 @@ export function checkParts(parts: LogExcerpts, { nodes, periodUs }: Recordings, 
         part,
         `parts within the ${formatInUnit(lengthUs, 6, ["d", "h", "min", "s"])} covered by ${fileName}`,
       );
-    if (nodes.every(({ timesUs }) => firstNotBefore(timesUs, from) === firstNotBefore(timesUs, to)))
+    if (ranges.every((rows) => rows[i][0] === rows[i][1]))
       throw partsError(`${part}, in which ${fileName} has no row`, "parts with at least one row each");
   });
 }
@@ -55,14 +64,15 @@ export function totalExcerptUs(parts: LogExcerpts): number {
 }
 
 /** Cuts the excerpts from a recording and concatenates them in time. */
-export function excerptRecording({ timesUs, values, lines }: Recording, parts: LogExcerpts): Recording {
-  const rows = rowRanges(timesUs, parts);
+export function excerptRecording({ timesUs, values, lines }: Recording, replayed: ReplayedParts): Recording {
+  const rows = rowRanges(timesUs, replayed);
   const times = sliceColumn(timesUs, rows);
   let filled = 0;
   let offsetUs = 0;
   rows.forEach(([first, end], part) => {
-    const [from, to] = parts[part];
-    for (const until = filled + end - first; filled < until; filled++) times[filled] += offsetUs - from;
+    const [from, to] = replayed.parts[part];
+    for (const until = filled + end - first; filled < until; filled++)
+      times[filled] = offsetUs + Math.max(0, times[filled] - from);
     offsetUs += to - from;
   });
   return { timesUs: times, values: sliceColumn(values, rows), lines: sliceColumn(lines, rows) };
@@ -72,20 +82,20 @@ export function excerptRecording({ timesUs, values, lines }: Recording, parts: L
 export function excerptAnnotations(
   { timesUs }: Recording,
   { windows, messages }: RecordingAnnotations,
-  parts: LogExcerpts,
+  replayed: ReplayedParts,
 ): RecordingAnnotations {
   const [subjects, allClears] = [messages?.subjects, messages?.allClears].map(
-    (column) => column && sliceColumn(column, rowRanges(timesUs, parts)),
+    (column) => column && sliceColumn(column, rowRanges(timesUs, replayed)),
   );
   return {
-    windows: windows && excerptWindows(windows, parts),
+    windows: windows && excerptWindows(windows, replayed.parts),
     messages: messages && { ...messages, subjects, allClears },
   };
 }
 
 /** Returns a mapping from row indices in the excerpts to those in the recording. */
-export function createRowMapper(timesUs: Float64Array, parts: LogExcerpts): (row: number) => number {
-  const rows = rowRanges(timesUs, parts);
+export function createRowMapper(timesUs: Float64Array, replayed: ReplayedParts): (row: number) => number {
+  const rows = rowRanges(timesUs, replayed);
   return (row) => {
     let left = row;
     for (const [first, end] of rows) {
@@ -96,9 +106,26 @@ export function createRowMapper(timesUs: Float64Array, parts: LogExcerpts): (row
   };
 }
 
+/** The excerpts' rows that do not follow their predecessor in the recording. */
+export function findJoins(timesUs: Float64Array, replayed: ReplayedParts): readonly number[] {
+  const joins: number[] = [];
+  let filled = 0;
+  let next = 0;
+  for (const [first, end] of rowRanges(timesUs, replayed)) {
+    if (first === end) continue;
+    if (filled > 0 && first > next) joins.push(filled);
+    filled += end - first;
+    next = end;
+  }
+  return joins;
+}
+
 /** Each excerpt's rows as [first, end). */
-function rowRanges(timesUs: Float64Array, parts: LogExcerpts): readonly TimeWindow[] {
-  return parts.map(([from, to]) => [firstNotBefore(timesUs, from), firstNotBefore(timesUs, to)]);
+function rowRanges(timesUs: Float64Array, { parts, holdsValues }: ReplayedParts): readonly TimeWindow[] {
+  return parts.map(([from, to]) => [
+    holdsValues ? Math.max(0, firstNotBefore(timesUs, from + 1) - 1) : firstNotBefore(timesUs, from),
+    firstNotBefore(timesUs, to),
+  ]);
 }
 
 function sliceColumn<Column extends Float64Array | Uint32Array>(column: Column, rows: readonly TimeWindow[]): Column {

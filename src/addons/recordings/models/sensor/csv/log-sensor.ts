@@ -12,19 +12,21 @@ import {
 } from "../../../../../../models/sensor/sensor.ts";
 import type { Recording, Recordings } from "../../recording/recording.ts";
 import { alarmRowDiagnostics } from "./alarm-rows.ts";
-import { findGaps, type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
+import { findGaps, type TraceWarningInput, traceWarnings, wordBetweenRowsQuestion } from "./csv-warnings.ts";
 import {
   checkParts,
   createRowMapper,
   excerptAnnotations,
   excerptRecording,
+  findJoins,
   type LogExcerpts,
   totalExcerptUs,
 } from "./log-excerpts.ts";
 import { createTrace, type RecordingAnnotations, type Trace, traceSeries, vanDerCorput } from "./trace.ts";
 
 /** A parsed log with its replay settings. */
-export interface ReplayLog extends Pick<TraceWarningInput, "fileName" | "rows" | "recordings" | "listed" | "noun"> {
+export interface ReplayLog
+  extends Pick<TraceWarningInput, "fileName" | "rows" | "recordings" | "holdsValues" | "listed" | "noun"> {
   /** Returns a recording's ground truth. */
   readonly annotate: (recording: Recording, node: number) => RecordingAnnotations;
   readonly speedup: number;
@@ -40,32 +42,41 @@ export interface ReplayLog extends Pick<TraceWarningInput, "fileName" | "rows" |
  * @throws SettingError if the speedup or the parts do not fit the log
  */
 export function logSensor(log: ReplayLog): Sensor {
-  const { fileName, rows, recordings, annotate, speedup, parts, listed, noun } = log;
+  const { fileName, rows, recordings, annotate, speedup, parts, holdsValues, listed, noun } = log;
   const periodUs = scaledPeriod(recordings, speedup);
-  if (parts !== undefined) checkParts(parts, recordings, fileName);
-  const replayed =
-    parts === undefined ? recordings.nodes : recordings.nodes.map((recording) => excerptRecording(recording, parts));
+  const cut = parts && { parts, holdsValues };
+  if (cut !== undefined) checkParts(cut, recordings, fileName);
+  const replayed = recordings.nodes.map((recording) => (cut ? excerptRecording(recording, cut) : recording));
+  const gaps = findGaps({ nodes: replayed }, ABSENT_PERIODS * recordings.periodUs);
   const annotated = recordings.nodes.map(annotate);
   const traces = recordings.nodes.map((recording, n): Trace => {
     const annotations = annotated[n];
-    const { windows, messages } = parts === undefined ? annotations : excerptAnnotations(recording, annotations, parts);
+    const { windows, messages } = cut ? excerptAnnotations(recording, annotations, cut) : annotations;
     return {
       ...createTrace(replayed[n], speedup, windows),
       messages,
-      log: createLogMapping(log, recording, annotations, n),
+      holdsValues,
+      joins: cut && findJoins(recording.timesUs, cut),
+      log: {
+        ...createLogMapping(log, recording, annotations, n),
+        ...((holdsValues || gaps.lacksPeriod) && { lacksPeriod: true }),
+      },
     };
   });
   const lastUs = traces.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1) ?? 0), 0);
   const lengthUs =
     parts === undefined ? lastUs + periodUs : Math.max(lastUs + 1, Math.ceil(totalExcerptUs(parts) / speedup));
   const semantics = annotated.flatMap(({ messages }) => messages ?? []);
-  const gaps = findGaps({ nodes: replayed }, ABSENT_PERIODS * recordings.periodUs);
+  const isOfTexts = semantics.some(({ texts }) => texts !== undefined);
+  const betweenRowsQuestion = isOfTexts ? undefined : wordBetweenRowsQuestion({ fileName, rows, recordings, gaps });
   // A sweep asks for each cell. Parts of a log get the settings of the whole one.
   const summaries = recordings.nodes.map(({ values }) => lazily(() => summariseRecordings([values])));
   const wholeSummary = lazily(() => summariseRecordings(recordings.nodes.map(({ values }) => values)));
   return {
     durationUs: lengthUs,
     hasRecordedTimes: true,
+    ...(holdsValues && { holdsValues }),
+    ...(betweenRowsQuestion && { betweenRowsQuestion }),
     nodeNames: rows.nodeNames,
     periodUs,
     ...(noun === "reading" && {
@@ -73,7 +84,7 @@ export function logSensor(log: ReplayLog): Sensor {
       summarise: (node = "") => summaries[rows.nodeNames?.indexOf(node) ?? -1]?.() ?? wholeSummary(),
     }),
     diagnostics: [
-      ...traceWarnings({ fileName, rows, recordings, gaps, listed, traces, noun }),
+      ...traceWarnings({ fileName, rows, recordings, gaps, holdsValues, listed, traces, noun }),
       ...alarmRowDiagnostics(fileName, rows, semantics),
     ],
     assumptions: (sensingNodes) =>
@@ -82,8 +93,8 @@ export function logSensor(log: ReplayLog): Sensor {
       const trace = traces[rows.nodeNames?.indexOf(nodeName) ?? 0];
       if (trace === undefined) throw unknownNodeError(nodeName, rows.nodeNames!, fileName);
       const offsetUs = rows.nodeNames === undefined ? Math.floor(lengthUs * vanDerCorput(nodeIndex)) : 0;
-      // A message is not sampled again, so the log's last ones must not wrap to the time before the boot.
-      const startUs = noun === "message" ? (site?.bootUs ?? 0) : 0;
+      // A message or a change is not sampled again, so the log's last ones must not wrap to the time before the boot.
+      const startUs = noun === "message" || holdsValues ? (site?.bootUs ?? 0) : 0;
       const shiftUs = (phaseUs - startUs + lengthUs - offsetUs) % lengthUs;
       return traceSeries(trace, { lengthUs, shiftUs, startUs, durationUs });
     },
@@ -91,7 +102,7 @@ export function logSensor(log: ReplayLog): Sensor {
 }
 
 function createLogMapping(
-  { rows, recordings, speedup, parts, eventLimits }: ReplayLog,
+  { rows, recordings, speedup, parts, holdsValues, eventLimits }: ReplayLog,
   recording: Recording,
   annotations: RecordingAnnotations,
   node: number,
@@ -108,9 +119,9 @@ function createLogMapping(
     whole: lazily(() => {
       const lengthUs = timesUs.at(-1)! + periodUs;
       const trace = { ...createTrace({ timesUs, values }, 1, annotations.windows), messages: annotations.messages };
-      return traceSeries(trace, { lengthUs, shiftUs: 0, durationUs: lengthUs });
+      return traceSeries({ ...trace, holdsValues }, { lengthUs, shiftUs: 0, durationUs: lengthUs });
     }),
-    ordinalOf: parts === undefined ? (row) => row : createRowMapper(timesUs, parts),
+    ordinalOf: parts === undefined ? (row) => row : createRowMapper(timesUs, { parts, holdsValues }),
   };
 }
 

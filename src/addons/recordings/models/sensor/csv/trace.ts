@@ -4,7 +4,7 @@ import type { PackedQuantities } from "../../../../../../models/base/packed-quan
 import type { TextTable } from "../../../../../../models/base/text-table.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
 import { clipWindows, mergeWindows } from "../../../../../../models/sensor/alarm-windows.ts";
-import type { LogMapping, SensorSeries, Subjects } from "../../../../../../models/sensor/sensor.ts";
+import type { LogMapping, Seam, SensorSeries, Subjects } from "../../../../../../models/sensor/sensor.ts";
 import type { Recording } from "../../recording/recording.ts";
 
 /** One node's samples from time 0. Times are strictly increasing integers. */
@@ -17,6 +17,10 @@ export interface Trace {
   readonly windows: readonly TimeWindow[] | undefined;
   /** Set if the values are not scalar readings. */
   readonly messages?: SampleSemantics | undefined;
+  /** Set if each value holds until the next sample, however late that is. */
+  readonly holdsValues?: boolean | undefined;
+  /** The samples that begin another excerpt of the log. */
+  readonly joins?: readonly number[] | undefined;
   /** Maps trace indices back to the log. */
   readonly log?: LogMapping | undefined;
 }
@@ -113,25 +117,39 @@ export function vanDerCorput(nodeIndex: number): number {
   return share;
 }
 
-/** Returns a rotated view of a trace, without copying. A run longer than the trace continues without samples. */
+/**
+ * Returns a rotated view of a trace, without copying. A run longer than the trace continues without samples. If a value holds where the
+ * trace is cut, it is the first sample too.
+ */
 export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, durationUs }: Rotation): SensorSeries {
   const { timesUs: traceUs, values: traceValues, labels: traceLabels } = trace;
   const total = traceUs.length;
-  const first = firstNotBefore(traceUs, lengthUs - shiftUs);
+  const cut = firstNotBefore(traceUs, lengthUs - shiftUs);
+  const held = trace.holdsValues && shiftUs > 0 && cut > 0 && traceUs[cut] !== lengthUs - shiftUs ? 1 : 0;
+  const first = cut - held;
   const delayUs = startUs + shiftUs;
   const { messages, log } = trace;
   const { subjects, allClears } = messages ?? {};
   const timeUs = (ordinal: number): number => {
     const index = first + ordinal;
-    return index < total ? traceUs[index] + delayUs - lengthUs : traceUs[index - total] + delayUs;
+    return index < total ? Math.max(startUs, traceUs[index] + delayUs - lengthUs) : traceUs[index - total] + delayUs;
   };
   const notBefore = (instantUs: number): number => {
+    if (instantUs <= startUs) return 0;
     const wrapped = firstNotBefore(traceUs, instantUs - delayUs + lengthUs) - first;
     return wrapped < total - first
       ? Math.max(0, wrapped)
-      : wrapped + Math.min(first, firstNotBefore(traceUs, instantUs - delayUs));
+      : wrapped + Math.min(cut, firstNotBefore(traceUs, instantUs - delayUs));
   };
   const count = notBefore(durationUs);
+  // Only single readings have a size, and so a jump.
+  const seams = (messages === undefined && total > 0 ? [0, ...(trace.joins ?? [])] : [])
+    .map((index) => ({ index, ordinal: index > first ? index - first : index - first + total }))
+    .filter(({ ordinal }) => ordinal > 0 && ordinal < count)
+    .sort((a, b) => a.ordinal - b.ordinal)
+    .map(
+      ({ index, ordinal }): Seam => ({ atUs: timeUs(ordinal), jump: traceValues[index] - traceValues.at(index - 1)! }),
+    );
   return {
     count,
     timeUs,
@@ -148,6 +166,8 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, dura
       }
     },
     windows: trace.windows && clipWindows(rotateWindows(trace.windows, lengthUs, shiftUs, startUs), durationUs),
+    ...(seams.length > 0 && { seams }),
+    ...(trace.holdsValues && { hasRandomGaps: true }),
     ...(messages?.texts && { texts: messages.texts }),
     ...(messages?.quantities && { quantities: messages.quantities }),
     ...(log && { log: { ...log, ordinalOf: (ordinal) => log.ordinalOf((first + ordinal) % total) } }),

@@ -52,6 +52,7 @@ const parameters = describe({
   node: csvParameters.node,
   format: csvParameters.format,
   farReadings: csvParameters.farReadings,
+  betweenRows: csvParameters.betweenRows,
   speedup: csvParameters.speedup,
   parts: csvParameters.parts,
   machine: {
@@ -116,6 +117,7 @@ function readLog(
 /** See {@link logSensor}. */
 function createLogSensor(file: string, settings: LogSettings, context: SensorContext): Sensor {
   const { event, speedup, parts } = settings;
+  const holdsValues = settings.betweenRows === "held";
   const fileName = baseName(file);
   const count = settings.quantities.length;
   const whole = readLog(file, settings, context);
@@ -139,11 +141,11 @@ function createLogSensor(file: string, settings: LogSettings, context: SensorCon
   const meanings = { nameOf: events.nameOf, isAbout: () => true };
   const annotate = (recording: Recording) => {
     const subjects = event === undefined ? undefined : events.subjectsOf(recording);
-    const windows = subjects && eventWindows(recording, subjects, recordings.periodUs);
+    const windows = subjects && eventWindows(recording, subjects, recordings.periodUs, holdsValues);
     return { windows, messages: { quantities, subjects, meanings } };
   };
   return {
-    ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, eventLimits, noun: "message" }),
+    ...logSensor({ fileName, rows, recordings, annotate, speedup, parts, holdsValues, eventLimits, noun: "message" }),
     quantities,
     ...(question !== "" && !hasFaults && { farReadingsQuestion: question }),
   };

@@ -106,18 +106,16 @@ export function createRowMapper(timesUs: Float64Array, replayed: ReplayedParts):
   };
 }
 
-/** The excerpts' rows that do not follow their predecessor in the recording. */
+/** The excerpts' rows before which a part of the recording is left out. */
 export function findJoins(timesUs: Float64Array, replayed: ReplayedParts): readonly number[] {
-  const joins: number[] = [];
+  const { parts } = replayed;
+  const joins = new Set<number>();
   let filled = 0;
-  let next = 0;
-  for (const [first, end] of rowRanges(timesUs, replayed)) {
-    if (first === end) continue;
-    if (filled > 0 && first > next) joins.push(filled);
+  for (const [part, [first, end]] of rowRanges(timesUs, replayed).entries()) {
+    if (filled > 0 && parts[part][0] > parts[part - 1][1]) joins.add(filled);
     filled += end - first;
-    next = end;
   }
-  return joins;
+  return [...joins].filter((row) => row < filled);
 }
 
 /** Each excerpt's rows as [first, end). */

@@ -19,6 +19,15 @@ function changes(values: readonly number[], change: number, hold: number, times 
 }
 
 describe("a state change", () => {
+  it("needs no confirming sample where values hold", () => {
+    const rule = { change: 5, holdUs: 2, absentAfterUs: Infinity };
+    // The departure at 10 ends as the hold time does, and so is no change.
+    expect(detectStateChanges(Float64Array.of(0, 10, 12, 20, 90), Float64Array.of(0, 9, 0, 9, 0), rule)).toEqual([
+      [20, 23],
+      [90, 93],
+    ]);
+  });
+
   it("must persist for the hold time", () => {
     expect(changes([0, 0, 9, 9, 9, 9], 5, 2)).toEqual([[2, 4]]);
     expect(changes([0, 0, 9, 9, 0, 0], 5, 2)).toEqual([]);

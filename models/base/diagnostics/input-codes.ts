@@ -94,7 +94,7 @@ export const INPUT_CODES = {
   "log-gaps": {
     level: "note",
     cause: "A log has gaps, in which the sensor counts as absent.",
-    remedy: "None is needed.",
+    remedy: "If the log has a row only on change, write `sensor.betweenRows: held`.",
   },
   "log-ends-early": {
     level: "warning",

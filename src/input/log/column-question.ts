@@ -17,7 +17,7 @@ export interface ColumnQuestion {
   readonly text: string;
   readonly choices: readonly ColumnChoice[];
   /** Present if it needs an answer only with these answers to other flags. */
-  readonly onlyWith?: { readonly value?: string; readonly metric?: string };
+  readonly onlyWith?: { readonly value?: string; readonly metric?: string; readonly node?: string };
 }
 
 export interface ColumnChoice {

@@ -17,12 +17,29 @@ export function findBetweenRowsQuestion(log: DetectedLog): ColumnQuestion | unde
   return text === undefined ? undefined : { flag: "between-rows", text, choices };
 }
 
-/** Each trial reads the whole log, so all together read at most this many characters. Our choice: a few seconds. */
+/** Each trial reads the whole log, so their number and their characters are limited. Our choices: a few seconds. */
+const MAX_TRIALS = 100;
 const MAX_TRIED_LENGTH = 20_000_000;
 
+type Condition = NonNullable<ColumnQuestion["onlyWith"]>;
+
+/** The flags that a question may depend on, the fewest first. */
+const CONDITIONS: readonly (readonly (keyof Condition)[])[] = [
+  [],
+  ["value"],
+  ["metric"],
+  ["node"],
+  ["value", "metric"],
+  ["value", "node"],
+  ["metric", "node"],
+  ["value", "metric", "node"],
+];
+
+/** The lengths of the pauses depend on the open answers. */
+const GENERAL_TEXT = "The rows keep no period. Does a value hold until the next row, or are readings missing?";
+
 /**
- * Tries the answers to a log's open questions, so that one round settles all. A column or quantity gets the question if it has no period
- * under any answer to `--node`, since a wrong answer there makes pauses of its own.
+ * Tries the answers to a log's open questions, so that one round settles all.
  * @param read reads the log with further answers
  */
 export function foreseeBetweenRowsQuestions(
@@ -41,31 +58,37 @@ export function foreseeBetweenRowsQuestions(
     holds === "readings" || holds === "nodes" ? { value: name } : [],
   );
   const metrics = choicesOf("metric")?.flatMap(({ values = [NONE] }) => values.map((metric) => ({ metric })));
-  const nodes = choicesOf("node")?.map(({ name }) => ({ node: name })) ?? [{}];
-  const selections = (values ?? [{}]).flatMap((value) => (metrics ?? [{}]).map((metric) => ({ ...value, ...metric })));
-  let trials = Math.floor(MAX_TRIED_LENGTH / logLength);
-  const foresee = (selection: LogHints): ColumnQuestion | undefined => {
-    let first: ColumnQuestion | undefined;
-    for (const node of nodes) {
-      if (trials-- <= 0) return undefined;
-      const log = attempt(() => read({ ...notation, ...selection, ...node }));
-      if (log === undefined || log.rows.likelyNodeColumn !== undefined) continue;
-      const question = findBetweenRowsQuestion(log);
-      if (question === undefined) return undefined;
-      first ??= question;
-    }
-    return first;
-  };
-  const found = selections.map(foresee);
-  if (found.length > 0 && !found.includes(undefined)) return [{ ...found[0]!, text: GENERAL_TEXT }];
-  return selections.flatMap((onlyWith, at) => {
-    const flags = Object.entries<string>(onlyWith).map(([flag, answer]) => shellCommand(`--${flag}`, answer));
-    return found[at] ? { ...found[at], text: `Only with ${flags.join(" ")}: ${GENERAL_TEXT}`, onlyWith } : [];
-  });
+  const nodes = choicesOf("node")?.map(({ name }) => ({ node: name }));
+  const trials = Iterator.from<Condition>(values ?? [{}])
+    .flatMap((value) => (metrics ?? [{}]).map((metric) => ({ ...value, ...metric })))
+    .flatMap((selection): Condition[] => (nodes ?? [{}]).map((node) => ({ ...selection, ...node })))
+    .take(Math.min(MAX_TRIALS, Math.floor(MAX_TRIED_LENGTH / logLength)))
+    .flatMap((answers) => {
+      const log = attempt(() => read({ ...notation, ...answers }));
+      return log === undefined ? [] : [{ answers, question: findBetweenRowsQuestion(log) }];
+    })
+    .toArray();
+  return mergeTrials(trials);
 }
 
-/** The lengths of the pauses depend on the open answers. */
-const GENERAL_TEXT = "The rows keep no period. Does a value hold until the next row, or are readings missing?";
+/** The questions that some trials raised, each under as few conditions as possible. */
+function mergeTrials(
+  trials: readonly { readonly answers: Condition; readonly question: ColumnQuestion | undefined }[],
+): readonly ColumnQuestion[] {
+  const merged: ColumnQuestion[] = [];
+  const covered = new Set<object>();
+  for (const flags of CONDITIONS)
+    for (const alike of Map.groupBy(trials, ({ answers }) => flags.map((flag) => answers[flag]).join("\n")).values()) {
+      if (alike.some(({ question }) => question === undefined) || alike.every((trial) => covered.has(trial))) continue;
+      for (const trial of alike) covered.add(trial);
+      const [{ answers, question }] = alike;
+      const given = flags.map((flag) => [flag, answers[flag]!] as const);
+      const words = given.map(([flag, answer]) => shellCommand(`--${flag}`, answer)).join(" ");
+      const condition = words && { text: `Only with ${words}: ${GENERAL_TEXT}`, onlyWith: Object.fromEntries(given) };
+      merged.push({ ...question!, text: GENERAL_TEXT, ...condition });
+    }
+  return merged;
+}
 
 /** `undefined` if the answers do not suit each other. */
 function attempt(read: () => DetectedLog): DetectedLog | undefined {

@@ -71,7 +71,7 @@ describe("the column of nodes", () => {
   ])("is asked for, and never assumed, for %s", (_, nameAt, timeAt) => {
     const text = tableOf("x,depth", (row) => `${nameAt(row)},${wave(row)}`, { timeAt });
     expect(choicesOf(text, { value: "depth" }).node).toEqual(["x", "none"]);
-    expect(understood(text, { value: "depth", node: "x" }).nodes.length).toBeGreaterThan(1);
+    expect(understood(text, { value: "depth", node: "x", betweenRows: "missing" }).nodes.length).toBeGreaterThan(1);
   });
 
   it.each([

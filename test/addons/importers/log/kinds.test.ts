@@ -211,7 +211,9 @@ describe("a log", () => {
 
   it("skips rows whose value is empty or a placeholder", () => {
     const cells = ["-999", "NaN", "unavailable", "", "n/a", "?"];
-    const log = understood(`time,temp\n${lines((r) => `${r.iso},${cells[r.i - 3] ?? r.value}`)}`);
+    const log = understood(`time,temp\n${lines((r) => `${r.iso},${cells[r.i - 3] ?? r.value}`)}`, {
+      betweenRows: "missing",
+    });
     expect([log.rows, log.leftOut, log.min, log.first.value, log.last.value]).toEqual([6, 6, 21.1, 21.4, 21.1]);
   });
 

@@ -106,7 +106,7 @@ function summarizeReadings(log: LogSummary): Omit<LogDescription, "text" | "note
   // The column is named already if it is the subject; several columns are one sensor each.
   const column = sensors > 1 && log.node !== null ? ` The column read is “${value}”.` : "";
   return {
-    gist: `${count(rows)} readings of ${subject} over ${span}, one every ${duration(periodS)}, from ${min} to ${max}${inUnit}.${column}`,
+    gist: `${count(rows)} readings of ${subject} over ${span}, ${log.holdsValues ? "each held until the next" : `one every ${duration(periodS)}`}, from ${min} to ${max}${inUnit}.${column}`,
     ...(sensors > 0 && { sensors }),
   };
 }

@@ -34,6 +34,13 @@ it("fits path loss to a range test without names", () => {
   expect(parse(fragment).channel.pathLoss.exponent).toBeCloseTo(2.7, 1);
 });
 
+it("takes each row of many frames as a link, and pools single frames by their distance", () => {
+  const distancesOf = (table) => readMeasurements(file("stops.csv", table)).links.map(({ distanceM }) => distanceM);
+  const rows = [20, 20, 20.4, 50];
+  expect(distancesOf(`distance,sent,received\n${rows.map((m) => `${m},50,40`).join("\n")}`)).toEqual(rows);
+  expect(distancesOf(`distance,rssi\n${rows.map((m) => `${m},-80`).join("\n")}`)).toEqual([20, 50]);
+});
+
 it("takes the radio from a table's rates, and names its gateways in the fragment", () => {
   const table = file("lora.csv", "device,gateway,sf,rssi\na,north,12,-121\na,south,12,-110\n");
   const { channel, fragment } = calibrate(table, { set: ["radio.spreadingFactor=12"] });

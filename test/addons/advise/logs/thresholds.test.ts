@@ -43,7 +43,8 @@ describe("thresholds for a log", () => {
   });
 
   it("start at the noise level despite floating-point rounding", () => {
-    const tenths = Array.from({ length: 500 }, (_, i) => (i % 50 === 49 ? 9.9 : (21 + ((i * 3) % 5)) / 10));
+    // The peaks differ, since a signal with few levels has no noise.
+    const tenths = Array.from({ length: 500 }, (_, i) => (i % 50 === 49 ? 9.9 + i / 500 : (21 + ((i * 3) % 5)) / 10));
     const differences = tenths.slice(1).map((value, i) => Math.abs(value - tenths[i]!));
     expect(differences.some((one) => one > 0.2 && one < 0.2001)).toBe(true);
     expect(thresholds(tenths)[0]!.delta).toBe(0.2);

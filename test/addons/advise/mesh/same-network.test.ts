@@ -179,6 +179,22 @@ describe("the simulated network", () => {
     expect(warnings.join()).toContain("mote-3, mote-4");
   });
 
+  it.each([10, 70])("delivers Cooja's ratio of messages of %d bytes", (bytes) => {
+    const edges = [
+      "<edge><source>1</source><dest><radio>2</radio><ratio>1</ratio></dest></edge>",
+      "<edge><source>2</source><dest><radio>1</radio><ratio>0.6</ratio></dest></edge>",
+    ];
+    const set = ["topology.gatewayNodes=[mote-1]", "radio.retries=0", "sensor=null"];
+    const pair = cooja(edges.join("")).replace(/<mote><interface_config><x>50.*<\/mote>(?=<\/simulation>)/, "");
+    const { scenario, text } = open(
+      pair,
+      `${TOPOLOGY}\ntraffic: { kind: periodic, every: 2 s, size: ${bytes} B }`,
+      set,
+    );
+    // 1,800 frames have a standard error of 0.012.
+    expect(run(scenario, text).result.protocols["send-all"].metrics.deliveryRatio).toBeCloseTo(0.6, 1);
+  });
+
   it("has Cooja's motes once, with the losses of its unit disk", () => {
     expect(inspected(DISK)).toMatchObject({ placed: 4, nodes: { length: 4 }, links: 5, extentM: [75, 0] });
     // The loss is (distance / 50 m)² · (1 − 0.2), at 25 m and 50 m.

@@ -35,6 +35,25 @@ describe("Cooja's mote output", () => {
     expect([rows.values.length, String(rows.untimed)]).toEqual([24, "lines 1 and 26"]);
   });
 
+  it.each([
+    ["Random seed: -7\n", ":", ":"],
+    ["Random seed: 7\nSimulation started\n", " ", " "],
+    ["", " ID:", " "],
+  ])("is also read as a test script writes it: %j, %j", (head, beforeMote, beforeText) => {
+    const lines = EXPECTED_MS.map(
+      (ms, row) => `${ms * 1000 + 5}${beforeMote}${1 + (row % 4)}${beforeText}${TEXTS[row % 3]}`,
+    );
+    const log = messagesOf(head + lines.join("\n"));
+    expect([log.rows.nodeNames, log.texts, timesMs(log)]).toEqual([["1", "2", "3", "4"], TEXTS, EXPECTED_MS]);
+    const inMs = messagesOf(head + lines.join("\n"), { timestamp: "time (ms)" });
+    expect(timesMs(inMs)).toEqual(EXPECTED_MS.map((ms) => ms * 1000));
+  });
+
+  it("is not seen in a table of numbers", () => {
+    const rows = EXPECTED_MS.map((_, row) => `${1_773_500_000 + 60 * row} ${row % 4} ${20 + row / 10}`);
+    expect(understood(rows.join("\n"), { value: "column 3", node: "none", metric: "none" }).periodS).toBe(60);
+  });
+
   it("has its times read in a table too", () => {
     const table = (head, cellAt) =>
       `${head}\n${linesFrom(0, (time, row) => `${time},${1 + (row % 4)},${cellAt(row)}`)}`;

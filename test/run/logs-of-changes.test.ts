@@ -1,0 +1,160 @@
+// Logs that have a row only on change, and the seams of a replayed log.
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import * as fc from "fast-check";
+import { afterAll, describe, expect, it } from "vitest";
+import { loadScenario } from "../../src/index.ts";
+import { run } from "../../src/run/run.ts";
+import { assertProperty, checkProperty, reach } from "../support/properties.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "changes-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const STEP_S = 20;
+const SITE = `
+title: A log
+warmup: 0 s
+nodes: { count: 3, placement: { kind: grid, spacing: 3 m }, samplingPhase: aligned, bootSpread: 0 s }
+channel: { environment: ideal }
+radio: { kind: ieee802154, listening: always-on }
+routing: known
+reporting: { silence: off, crossings: filtered }
+sensor: { kind: csv, file: log.csv, timestamp: time, value: a }
+audience: { testAlarms: off }
+protocols: { deadband: { delta: 0.5 } }
+`;
+
+/** @param rows each a step and its cells */
+function load(rows, set: readonly string[] = []) {
+  const timeOf = (step) => new Date(Date.UTC(2026, 2, 2) + step * STEP_S * 1000).toISOString();
+  const lines = rows.map(([step, a, b = 0]) => `${timeOf(step)},${a},${b}`);
+  writeFileSync(join(folder, "log.csv"), `time,a,b\n${lines.join("\n")}\n`);
+  writeFileSync(join(folder, "site.yaml"), SITE);
+  return loadScenario(join(folder, "site.yaml"), { set });
+}
+
+function metricsOf(rows, set: readonly string[]) {
+  const { scenario, text } = load(rows, set);
+  const { protocols } = run(scenario, text).result;
+  return Object.fromEntries(Object.entries(protocols).map(([name, { metrics }]) => [name, metrics]));
+}
+
+const alarmsOf = ({ events, missedEvents, falseAlarms }) => ({ events, missedEvents, falseAlarms });
+
+describe("one signal, logged periodically and on change", () => {
+  const STEPS = 64;
+  /** Levels that last for a few steps or for many. */
+  const signal = fc
+    .array(fc.tuple(fc.integer({ min: 1, max: 2 }), fc.constantFrom(1, 1, 2, 9, 14)), {
+      minLength: STEPS,
+      maxLength: STEPS,
+    })
+    .map((changes) => {
+      let level = 0;
+      const levels = changes.flatMap(([by, steps]) => {
+        level = (level + by) % 3;
+        return Array(steps).fill(level);
+      });
+      return levels.slice(0, STEPS + 1);
+    });
+  const cases = fc.record({
+    a: signal,
+    b: signal,
+    alarm: fc.constantFrom("{ above: 1.5, hysteresis: 0 }", "{ rate: { change: 2, within: 30 s } }"),
+    parts: fc.constantFrom("[[0 s, 1280 s]]", "[[100 s, 500 s], [640 s, 1200 s]]"),
+    jamAtS: fc.option(fc.integer({ min: 30, max: 600 }), { freq: 2 }),
+  });
+
+  const law = (betweenRows: string) =>
+    fc.property(cases, ({ a, b, alarm, parts, jamAtS }) => {
+      const polled = a.map((_, step) => [step, a[step], b[step]]);
+      const changed = (values, step) => (step === STEPS || values[step] !== values[step - 1] ? values[step] : "");
+      const changes = a
+        .map((_, step) => [step, changed(a, step), changed(b, step)])
+        .filter(([, ...cells]) => cells.join(""));
+      const set = [
+        "duration=960 s",
+        `sensor.parts=${parts}`,
+        `audience.alarm=${alarm}`,
+        "audience.grace=20 s",
+        "otherSensors=[{ name: b, value: b, deadband: 0.5, alarm: { above: 1.5, hysteresis: 0 } }]",
+        jamAtS === null
+          ? "protocols.send-all={}"
+          : `faults=[{ kind: jammed, who: gateways, at: ${jamAtS} s, for: 200 s }]`,
+      ];
+      const periodic = metricsOf(polled, set);
+      const onChange = metricsOf(changes, [...set, `sensor.betweenRows=${betweenRows}`]);
+      reach("an alarm is lost", periodic.deadband.missedEvents > 0);
+      reach("alarms without loss", jamAtS === null && periodic.deadband.events > 0);
+      reach(
+        "only the further column changes",
+        changes.some(([, own]) => own === ""),
+      );
+      for (const name of Object.keys(periodic)) expect(alarmsOf(onChange[name])).toEqual(alarmsOf(periodic[name]));
+      expect(onChange.deadband.nrmse).toBeCloseTo(periodic.deadband.nrmse, 9);
+      // Without a filter, other frames are sent, and so draw other back-offs.
+      if (jamAtS === null) expect(onChange["send-all"].nrmse).toBeCloseTo(periodic["send-all"].nrmse, 2);
+    });
+
+  it("gives the same alarms and errors, and with a deadband also under loss", () =>
+    assertProperty(["an alarm is lost", "alarms without loss", "only the further column changes"], law("held"), {
+      numRuns: 12,
+      endOnFailure: true,
+    }));
+
+  it("does not if the pauses count as missing", async () => {
+    const { errorInstance } = await checkProperty(law("missing"), { numRuns: 20, endOnFailure: true });
+    expect(errorInstance).toMatchObject({ name: "AssertionError" });
+  });
+});
+
+describe("a log without a period", () => {
+  const DOOR = [0, 30, 31, 32, 33, 90, 91, 200, 201].map((step, row) => [step, row % 2]);
+
+  it("is asked what lies between its rows, unless it is stored", () => {
+    expect(() => load(DOOR)).toThrow(/betweenRows/);
+    expect(metricsOf(DOOR, ["resolved=true"]).deadband.updates).toBeGreaterThan(0);
+  });
+
+  it.each(["held", "missing"])("promises no interval if values are %s", (answer) => {
+    const set = ["protocols.send-all={}", `sensor.betweenRows=${answer}`];
+    expect(metricsOf(DOOR, set)["send-all"].falseDeathNotices).toBeNull();
+  });
+
+  it("differs from one with an outage, in which the node seems dead", () => {
+    const rows = Array.from({ length: 60 }, (_, row) => [row < 40 ? row : row + 10, row % 2]);
+    expect(
+      metricsOf(rows, ["protocols.send-all={}", "nodes.count=1", "duration=1400 s"])["send-all"].falseDeathNotices,
+    ).toBe(1);
+  });
+});
+
+describe("the seam of a log", () => {
+  /** A meter's total, which rises by 1 in each step, and once by `leak`. */
+  const meter = (leak = 1) => Array.from({ length: 80 }, (_, step) => [step, step + (step >= 30 ? leak - 1 : 0)]);
+  const RATE = "{ rate: { change: 10, within: 60 s } }";
+
+  it.each([
+    ["where it wraps", []],
+    ["between its parts", ["sensor.parts=[[0 s, 400 s], [1000 s, 1600 s]]"]],
+  ])("raises no alarm and adds no error %s", (_, set) => {
+    const { deadband } = metricsOf(meter(), [`audience.alarm=${RATE}`, ...set]);
+    expect(alarmsOf(deadband)).toEqual({ events: 0, missedEvents: 0, falseAlarms: 0 });
+    // An error of 1 lasts some milliseconds in each step of 20 s. The jump would add about 0.1.
+    expect(deadband.rmse).toBeLessThan(0.025);
+  });
+
+  it("leaves each node the log's own alarm, in a further column too", () => {
+    const rows = meter(12).map(([step, total]) => [step, step % 2, total]);
+    const { deadband } = metricsOf(rows, [`otherSensors=[{ name: b, value: b, deadband: 0.5, alarm: ${RATE} }]`]);
+    expect(alarmsOf(deadband)).toEqual({ events: 3, missedEvents: 0, falseAlarms: 0 });
+  });
+
+  it("does not hide the error of a subscriber that hears nothing across it", () => {
+    const set = ["nodes.count=2", "duration=1600 s", "faults=[{ kind: jammed, who: gateways, at: 610 s, for: 400 s }]"];
+    // Both nodes' estimates fall behind by 1 to 20, each for 20 s of 1,600 s.
+    expect(metricsOf(meter(), set).deadband.rmse).toBeCloseTo(Math.sqrt((20 * 21 * 41) / 6 / 80), 0);
+  });
+});

@@ -158,14 +158,19 @@ describe("the scenario drafted for a log", () => {
 });
 
 describe("a draft", () => {
-  const failing = log("time,value", (time, i) => `${time},${50 + (i % 2) + (i % 500 >= 450 ? 40 : 0)}`, 1000);
+  // It drifts, since a signal with few levels has no noise.
+  const failing = log(
+    "time,value",
+    (time, i) => `${time},${50 + Math.floor(i / 100) + (i % 2) + (i % 500 >= 450 ? 40 : 0)}`,
+    1000,
+  );
 
   it("has no alarm unless one is given", () => {
     expect(drafted(failing).scenario).not.toMatch(/alarm/);
   });
 
   it("has a deadband and a tolerance of 1.5 typical steps", () => {
-    // All steps but three are 1.
+    // Nearly all steps are 1.
     expect(parse(drafted(failing).scenario)).toMatchObject({
       compare: { deadband: 1.5 },
       audience: { tolerance: 1.5 },

@@ -46,7 +46,8 @@ it("drafts a deadband that runs where one outlier widens the range", async () =>
 });
 
 it("counts noise at the limit as one alarm, and as several without the hysteresis", async () => {
-  const rest = Array.from({ length: 40 }, (_, i) => 700 + 20 * (i % 2));
+  // It drifts, since a signal with few levels has no noise.
+  const rest = Array.from({ length: 40 }, (_, i) => 700 + Math.floor(i / 8) + 20 * (i % 2));
   const file = await draft("noise", [...rest, 1008, 997, 1006, 996, 1005, ...rest], 120, "--alarm", ">1000");
   const countsOf = async (...set: string[]) => {
     const { protocols } = await json("run", file, "--only", "mqtt-sn", "--set", "nodes.count=1", ...set);

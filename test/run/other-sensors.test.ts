@@ -203,10 +203,10 @@ describe("a scenario with other sensors", () => {
 describe("the columns of a log", () => {
   const folder = mkdtempSync(join(tmpdir(), "columns-"));
   afterAll(() => rmSync(folder, { recursive: true }));
-  const writeLog = (cell: (row: number) => string) => {
+  const writeLog = (cell: (row: number) => string, firstCell: (row: number) => string = String) => {
     const rows = Array.from(
       { length: 120 },
-      (_, i) => `${new Date(1.77e12 + i * 60_000).toISOString()},${i},${cell(i)}`,
+      (_, i) => `${new Date(1.77e12 + i * 60_000).toISOString()},${firstCell(i)},${cell(i)}`,
     );
     writeFileSync(join(folder, "log.csv"), ["time,a (°C),b (%)", ...rows, ""].join("\n"));
   };
@@ -231,5 +231,14 @@ describe("the columns of a log", () => {
       const other = truth.findLast((own) => own.quantity === "b" && own.node === node && own.atS <= atS);
       expect(other.value).toBe(1000 + Math.max(30, row - (row % 3)));
     }
+  });
+
+  it("keep a reading whose row has none in the first column", () => {
+    writeLog(
+      (row) => String(1000 + row),
+      (row) => (row % 10 === 5 ? "" : String(row)),
+    );
+    const others = rowsOf(runDraft().tables.truth).filter(({ quantity }) => quantity === "b");
+    expect(new Set(others.map(({ value }) => value)).size).toBe(120);
   });
 });

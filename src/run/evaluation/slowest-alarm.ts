@@ -50,7 +50,7 @@ function findArrivals(
   rules: EvaluationRules,
   durationUs: number,
 ): Arrivals {
-  if (rules.alarm !== undefined) return arrivalsByRule(alarms, view.estimates, rules.alarm, durationUs);
+  if (rules.alarm !== undefined) return arrivalsByRule(alarms, view.estimates, rules.alarm, durationUs, node);
   const delaysUs = new Map<number, number>();
   matchEvents(alarms, view, node, { ...rules, grace: Infinity }, durationUs, (at, us) => delaysUs.set(at, us));
   return (alarm) => alarms.startUs[alarm] + (delaysUs.get(alarm) ?? Infinity);
@@ -62,8 +62,9 @@ function arrivalsByRule(
   estimates: UpdateSeries,
   rule: AlarmRule,
   durationUs: number,
+  { sensor }: NodeSpec,
 ): Arrivals {
-  const raised = estimateAlarms(estimates, rule, durationUs).intervals;
+  const raised = estimateAlarms(estimates, rule, durationUs, sensor?.seams).intervals;
   return (alarm) => {
     const startUs = alarms.startUs[alarm];
     const next = bisectFirst(-1, raised.endUs.length, (at) => raised.endUs.at(at) > startUs);
@@ -75,10 +76,13 @@ function arrivalsByRule(
   };
 }
 
-/** From a node's last reading before an alarm until its first in alarm. A message is not sampled, and a gap in a log is the logger's absence. */
+/**
+ * From a node's last reading before an alarm until its first in alarm. A message or a logged change is not sampled, and a gap in a log is
+ * the logger's absence.
+ */
 export function samplingWaitUs(sensor: SensorSeries, startUs: number, periodUs: number): number {
   const first = sensor.countBefore(startUs);
-  if (first === 0 || sensor.texts !== undefined) return 0;
+  if (first === 0 || sensor.texts !== undefined || (sensor.log !== undefined && sensor.hasRandomGaps)) return 0;
   const sinceUs = startUs - sensor.timeUs(first - 1);
   return sinceUs > ABSENT_PERIODS * periodUs && !sensor.hasRandomGaps ? periodUs : sinceUs;
 }
@@ -107,8 +111,8 @@ export function findSlowerAlarm(
   let found = slowest;
   for (const [alarm, startUs] of alarms.startUs.entries()) {
     const first = sensor!.countBefore(startUs);
-    // An alarm from the first reading on has no start.
-    if (startUs < firstUs || first === 0) continue;
+    // An alarm from the first reading on has no start, and nor has one from a log's seam on.
+    if (startUs < firstUs || first === 0 || sensor!.seams?.some(({ atUs }) => atUs === startUs)) continue;
     const arrivalUs = arrivals(alarm);
     // One that may still arrive counts until the end of the run.
     const isLost = arrivalUs === Infinity && alarms.endUs[alarm] + settlingUs < durationUs;

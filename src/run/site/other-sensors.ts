@@ -24,6 +24,13 @@ interface FirstSensor {
 /** Their mean gap is far longer than any run. */
 const NO_EPISODES = { every: Number.MAX_SAFE_INTEGER, lasts: 1, magnitude: [0, 0], direction: "up" };
 
+/** A node's sensors. In a log, a row of any column is a sample of all. */
+export function readTogether(first: Sensor, others: readonly OtherSensor[]): { sensor: Sensor; others: OtherSensor[] } {
+  const columns = [first, ...others.map(({ sensor }) => sensor)].filter(({ onRowsOf }) => onRowsOf !== undefined);
+  const join = (sensor: Sensor): Sensor => (columns.length > 1 && sensor.onRowsOf?.(columns)) || sensor;
+  return { sensor: join(first), others: others.map((other) => ({ ...other, sensor: join(other.sensor) })) };
+}
+
 /** @throws SetupError if they cannot be read together with that sensor */
 export function buildOtherSensors(
   others: readonly OtherSensorSettings[],

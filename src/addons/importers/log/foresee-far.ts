@@ -32,6 +32,7 @@ export function foreseeFarQuestions(log: UnsettledLog, open: readonly ColumnQues
   const selections = listSelections(log, open).map(({ columns, metric, onlyWith }) => ({
     metric,
     onlyWith,
+    subject: `${columns.map(({ name }) => name).join(" + ")} in ${fileName}`,
     readings: columns.map((column) => new ColumnReadings(column, metric, log)),
   }));
   const quality = qualityColumn(roles.unread);
@@ -40,10 +41,10 @@ export function foreseeFarQuestions(log: UnsettledLog, open: readonly ColumnQues
     for (const { metric, readings } of selections)
       if (isOfMetric(cells, metric)) for (const column of readings) column.addRow(cells, line);
   });
-  return selections.flatMap(({ readings, onlyWith }) => {
+  return selections.flatMap(({ readings, subject, onlyWith }) => {
     const far = findFarRows(
       readings.map((column) => column.withoutMarkers()),
-      fileName,
+      subject,
     );
     if (far === undefined) return [];
     const flags = Object.entries(onlyWith).map(([flag, answer]) => shellCommand(`--${flag}`, answer));

@@ -51,6 +51,6 @@ export function readCsvLog(
   };
   const whole = (format && detectedLogs.get(format)) ?? read();
   if (format !== undefined) detectedLogs.delete(format);
-  const far = findFarRows(whole.recordings.nodes, fileName);
+  const far = findFarRows(whole.recordings.nodes, `${columns.value} in ${fileName}`);
   return { ...(far !== undefined && answer === "faults" ? read(far.limits) : whole), far };
 }

@@ -22,7 +22,10 @@ export function settleFarReadings(
   if (far === undefined)
     return answer === undefined
       ? log
-      : { ...log, notes: [...log.notes, `--far-readings has no effect on ${columns.value}: no reading lies far from the rest`] };
+      : {
+          ...log,
+          notes: [...log.notes, `--far-readings has no effect on ${columns.value}: no reading lies far from the rest`],
+        };
   if (answer === undefined) throw new OpenQuestionsError([toFarQuestion(far), ...askFurther()], fileName);
   if (answer === "events") return { ...log, farReadings: answer };
   const pieces = { [Symbol.iterator]: () => text.pieces()[Symbol.iterator]() };

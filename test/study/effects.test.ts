@@ -7,7 +7,7 @@ const SIZE = { paths: ["size"], steps: [[1], [2], [3], [4]], isChoice: false };
 const METRICS = ["bytesOnAir", "transmissions", "deliveryRatio"];
 
 /** @param measure a run's figures from its size, layout and seed */
-function effectOf(measure, layouts = ["a"], seeds = 3) {
+function effectOf(measure, layouts = ["a"], seeds = 3, isUntilCertain = false) {
   const arms = layouts.flatMap((layout) =>
     SIZE.steps.map(([size]) => ({
       protocol: "p",
@@ -19,7 +19,7 @@ function effectOf(measure, layouts = ["a"], seeds = 3) {
       })),
     })),
   );
-  return findEffect({ arms }, SIZE, METRICS);
+  return findEffect({ arms, seeds: Array.from({ length: seeds }, (_, seed) => seed), isUntilCertain }, SIZE, METRICS);
 }
 const named = ({ changes }) => changes.map(({ metric, means }) => [metric, ...means]);
 
@@ -29,6 +29,12 @@ describe("the effect of an axis", () => {
     expect(effect.steps).toEqual([0, 3]);
     expect(named(effect)).toEqual([["transmissions", 10, 40]]);
     expect(effect.spreads).toMatchObject([{ metric: "bytesOnAir", means: [101, 104] }]);
+  });
+
+  it("quotes medians where the study's tables have them", () => {
+    const measure = (size, _, seed) => ({ transmissions: size * [10, 20, 60][seed] });
+    expect(named(effectOf(measure))).toEqual([["transmissions", 30, 120]]);
+    expect(named(effectOf(measure, ["a"], 3, true))).toEqual([["transmissions", 20, 80]]);
   });
 
   it("finds a peak between the ends", () => {

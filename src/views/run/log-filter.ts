@@ -6,8 +6,11 @@
 import { type Diagnostic, type DiagnosticCode, summaryOf } from "../../../models/base/diagnostics/diagnostic.ts";
 import { INPUT_CODES } from "../../../models/base/diagnostics/input-codes.ts";
 import { escapeRegExp } from "../../../models/base/text-format.ts";
+import type { Answer } from "../../../reports/answer/answer.ts";
+import type { AlarmOutcome } from "../../run/result/result.ts";
 import type { TabulatedRun } from "../../run/run.ts";
 import type { TableName } from "../../run/tables/table-schemas.ts";
+import type { Arm } from "../../study/study.ts";
 import type { StudyAdvice } from "../study/advice.ts";
 
 /** The tables with readings, texts, states and the times of alarms. */
@@ -53,6 +56,8 @@ function wordPattern(names: readonly string[]): RegExp {
 export class LogFilter {
   readonly #aliases: ReadonlyMap<string, string>;
   readonly #pattern: RegExp;
+  /** By an alarm's time and node in the log. */
+  readonly #alarmNumbers = new Map<string, number>();
 
   /**
    * @param nodeNames the names that come from the log
@@ -73,8 +78,22 @@ export class LogFilter {
     if (typeof data !== "object" || data === null || ArrayBuffer.isView(data)) return data;
     const entries = Object.entries(isQuoting(data) ? withoutQuotes(data) : data)
       .filter(([key]) => key !== "misreadTexts")
-      .map(([key, value]) => [key, KEYWORD_FIELDS.has(key) ? value : this.apply(isAlarmList(key, value) ? [] : value)]);
+      .map(([key, value]) => [key, this.#applyToField(key, value)]);
     return Object.fromEntries(entries);
+  }
+
+  #applyToField(key: string, value: unknown): unknown {
+    if (KEYWORD_FIELDS.has(key)) return value;
+    // Emptied and not removed, since the list says that a log was replayed, which widens a lifetime's interval.
+    if (key === "alarms" && Array.isArray(value)) return [];
+    if (key !== "fates") return this.apply(value);
+    return (value as Arm["fates"])?.map((outcomes) => outcomes?.map((outcome) => this.#numberAlarm(outcome)));
+  }
+
+  /** Keeps only which alarm it is and whether it was missed, so that it still counts once, however many nodes and seeds replay it. */
+  #numberAlarm({ source, startMs, delayS }: AlarmOutcome): AlarmOutcome {
+    const number = this.#alarmNumbers.getOrInsert(`${startMs} ${source}`, this.#alarmNumbers.size);
+    return { node: "", source: "", startMs: number, lastsS: 0, delayS: delayS === null ? null : 0, staleS: null };
   }
 
   applyToRun({ result, tables }: TabulatedRun): TabulatedRun {
@@ -88,6 +107,11 @@ export class LogFilter {
     });
   }
 
+  /** The answer of a filtered study, without its list of alarms, whose times are only their numbers. */
+  applyToAnswer(answer: Answer): Answer {
+    return { ...answer, sections: answer.sections.filter(({ id }) => id !== "alarms") };
+  }
+
   applyToAdvice(advice: StudyAdvice): StudyAdvice {
     return this.apply({ ...advice, sentences: advice.sentences.filter((sentence) => !ALARM_LINE.test(sentence)) });
   }
@@ -95,11 +119,6 @@ export class LogFilter {
   #rename(text: string): string {
     return this.#aliases.size === 0 ? text : text.replace(this.#pattern, (name) => this.#aliases.get(name)!);
   }
-}
-
-/** Such a list is emptied and not removed, since its presence says that a log was replayed, which widens a lifetime's interval. */
-function isAlarmList(key: string, value: unknown): boolean {
-  return (key === "alarms" || key === "fates") && Array.isArray(value);
 }
 
 function withoutRows(table: object): object {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import { decodeBase85 } from "../../../src/addons/browser/embed/base85.ts";
+import { missStatistics } from "../../../src/study/missed-alarms.ts";
 import { LogFilter } from "../../../src/views/run/log-filter.ts";
 import { called } from "../../cli/call.ts";
 import { temporaryFolder } from "../../cli/temporary.ts";
@@ -134,6 +135,17 @@ it("a page without a log has its readings, and no notice", async () => {
   const scenario = `duration: 10 min\n${LINE}\nsensor: { kind: vibration }\nprotocols: [mqtt]`;
   await succeeds("run", write("generated.yaml", scenario), "--out", out);
   expect([existsSync(join(out, "charts/belief.svg")), hasNotice(out)]).toEqual([true, false]);
+});
+
+it("counts a log's alarms as the whole study does, without their times", () => {
+  const outcome = (node, startMs, delayS) => ({ node, source: "", startMs, lastsS: 137.8125, delayS, staleS: 1 });
+  const run = [outcome("a", 5e11, null), outcome("b", 5e11, 2), outcome("a", 6e11, 2), outcome("b", 6e11, 2)];
+  const measures = { events: 4, missedEvents: 1 };
+  const arm = { kind: "mqtt", worlds: [measures, measures], fates: [run, run] };
+  const filtered = new LogFilter([], "").apply(arm);
+  expect(missStatistics(arm)).toMatchObject({ alarms: 2, everMissed: 1 });
+  expect(missStatistics(filtered)).toEqual(missStatistics(arm));
+  expect(JSON.stringify(filtered)).not.toMatch(/00000000000|137/);
 });
 
 it("renames whole names only, and keeps those that are short or in the scenario", () => {

@@ -44,10 +44,12 @@ export function alarmSentences(decision: Decision): readonly string[] {
 
 /** The sentence on the episodes that no count has, after a space; otherwise "". */
 function uncountedText({ diagnostics }: Study): string {
-  const shares = diagnostics.flatMap(({ code, values }) =>
-    code === "episodes-between-samples" ? Number(values?.missedShare) : [],
-  );
-  if (shares.length === 0) return "";
+  const found = diagnostics.filter(({ code }) => code === "episodes-between-samples").map(({ values }) => values);
+  if (found.length === 0) return "";
+  const shares = found.map(({ missedShare }) => Number(missedShare));
+  // A merged diagnostic has the figure of one run.
+  if (found.some(({ isExample, swept }) => isExample || swept))
+    return ` In one of the cells, another ${formatShare(Math.max(...shares))} of the episodes fall between samples.`;
   const most = `${Math.min(...shares) < Math.max(...shares) ? "Up to" : "Another"} ${formatShare(Math.max(...shares))}`;
   return ` ${most} of the episodes fall between samples.`;
 }

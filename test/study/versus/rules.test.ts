@@ -1,13 +1,8 @@
 /** The rules behind a comparison, each at its limits: contrasts, claims, objections, footings, savings and the choice of pairs. */
 import { describe, expect, it } from "vitest";
 import { concludeStudy } from "../../../src/study/conclusion/index.ts";
-import {
-  chooseAspects,
-  contrast,
-  findClaim,
-  isCappedByShelfLife,
-  reverseContrast,
-} from "../../../src/study/versus/claim.ts";
+import { estimateMetric } from "../../../src/study/estimate.ts";
+import { chooseAspects, contrast, findClaim, reverseContrast } from "../../../src/study/versus/claim.ts";
 import { findUnlike, footingColumns, footingOf } from "../../../src/study/versus/footing.ts";
 import { findGain, judgedPdr } from "../../../src/study/versus/objection.ts";
 import { findPairs, findPairsWithRouted } from "../../../src/study/versus/pairs.ts";
@@ -136,7 +131,7 @@ describe("a contrast", () => {
   ])("in $metric is capped if the median node reaches its shelf life: $isCapped", ({ metric, isCapped }) => {
     const days = { firstDead: 900, median: 3650, atShelfLife: true };
     const figures = { lifeDays: days, lifeAtWorstDays: days, serviceDays: days };
-    expect(isCappedByShelfLife(sideWith(figures).arm, metric)).toBe(isCapped);
+    expect(estimateMetric(sideWith(figures).arm, metric, "none").capped !== undefined).toBe(isCapped);
   });
 
   it("is made in the variant of a metric that the question names, and in the accuracy instead of the misses", () => {

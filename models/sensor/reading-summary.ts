@@ -11,6 +11,8 @@ export interface ReadingSummary {
   readonly high: number;
   /** A change that noise alone seldom causes. */
   readonly noiseBand: number;
+  /** Of recorded readings, whether they are those of a switch, a mode or a set point. */
+  readonly hasFewLevels?: boolean;
   /** The median of the readings that are no alarm; `undefined` if all are. */
   usualReading(limits: LevelLimits): number | undefined;
   /** Whether some readings lie between these two values, apart from noise. */
@@ -109,6 +111,7 @@ export function summariseRecordings(recordings: readonly Float64Array[]): Readin
   return {
     low,
     high,
+    hasFewLevels,
     noiseBand: Number((isConstant ? Math.max(Math.abs(high) * MIN_NOISE_SHARE, 1e-6) : band).toPrecision(2)),
     usualReading(limits) {
       const usual = sorted.filter((value) => !isInAlarm(value, limits, false));

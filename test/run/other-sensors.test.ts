@@ -210,11 +210,11 @@ describe("the columns of a log", () => {
     );
     writeFileSync(join(folder, "log.csv"), ["time,a (°C),b (%)", ...rows, ""].join("\n"));
   };
-  const runDraft = () => {
+  const runDraft = (protocols = "protocols={}") => {
     const file = join(folder, "draft.yaml");
     const hints = { value: "a (°C),b (%)" };
     writeFileSync(file, draftForLog(join(folder, "log.csv"), file, { hints, unit: undefined }).scenario);
-    const set = ["protocols={}", "compare.only=[mqtt]", "nodes.count=3"];
+    const set = [protocols, "compare.only=[mqtt]", "nodes.count=3"];
     const { scenario, text } = loadScenario(file, { set });
     return run(scenario, text, { tables: true });
   };
@@ -231,6 +231,13 @@ describe("the columns of a log", () => {
       const other = truth.findLast((own) => own.quantity === "b" && own.node === node && own.atS <= atS);
       expect(other.value).toBe(1000 + Math.max(30, row - (row % 3)));
     }
+  });
+
+  it("reach Resonance's subscribers exactly if the first is a switch", () => {
+    writeLog(String, (row) => String(Math.floor(row / 10) % 2));
+    const { tables } = runDraft("protocols.resonance.route=tree");
+    const beliefs = rowsOf(tables.beliefs).filter(({ protocol, quantity }) => protocol === "resonance" && !quantity);
+    expect(new Set(beliefs.map(({ value }) => Math.abs(value).toFixed(3)))).toEqual(new Set(["0.000", "1.000"]));
   });
 
   it("keep a reading whose row has none in the first column", () => {

@@ -49,7 +49,8 @@ export function anchorLevels(site: Site): void {
   const summary = soleSummary(site);
   if (summary?.includes === undefined || !site.isDerived(["encoder", "range"])) return;
   for (const [name, written] of deadbands) {
-    const anchors = findAnchors(summary, site.settings.audience.alarm, written.movedFrom !== undefined);
+    const isInSteps = written.movedFrom !== undefined || summary.hasFewLevels === true;
+    const anchors = findAnchors(summary, site.settings.audience.alarm, isInSteps);
     deadbands.set(name, { ...written, anchors });
   }
 }

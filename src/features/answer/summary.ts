@@ -77,8 +77,6 @@ export function withSummary(
     ...filled.notes,
     ...freeRouteNotes(study, example),
     ...networkServerNotes(study),
-    // Without pairs, no comparison follows the table.
-    ...(versus ? [] : scanningLines(compared?.scanning, new ArmNames(study))),
     ...baselineNotes(arms),
     ...briefRotation,
     ...trainingNotes(study),
@@ -94,6 +92,8 @@ export function withSummary(
     notes: [
       ...briefNotes,
       ...fullRotation,
+      // Without pairs, no comparison follows the table.
+      ...(versus ? [] : scanningLines(compared?.scanning, new ArmNames(study))),
       ...ranges,
       ...methodNotes(decision, filled),
       ...objectionNotes(filled.groups),

@@ -91,7 +91,9 @@ protocols:
   it.each(["send-all", "resonance"])("is a note, and not on the first screen, beside %s", (kind) => {
     const result = runText(SITE, [`protocols.sampled.kind=${kind}`]);
     const [line] = scanningLines(withComparison(result).versus!.scanning, new ArmNames(runAsStudy(result)));
-    expect(runAnswer(result).versus!.notes).toContain(line);
+    const { versus, tables } = runAnswer(result);
+    // Without a pair of MQTT and Resonance, the table has the note.
+    expect(versus?.notes ?? tables.flatMap(({ notes }) => notes)).toContain(line);
     expect(resultText(result).replaceAll("\n", " ")).not.toContain(line);
   });
 });

@@ -31,8 +31,11 @@ test("encodes to hand-computed bytes", () => {
 });
 
 test("round-trips in 12 bytes plus the name, 4 for a trend, and 8 per earlier reading", async () => {
-  await fc.assert(
+  await assertProperty(
+    ["a trend", "a batch"],
     fc.property(message, (content) => {
+      reach("a trend", content.perSample !== 0);
+      reach("a batch", content.earlier.length > 0);
       const bytes = encodeScalar(content);
       expect(bytes.length).toBe(
         (content.perSample === 0 ? 12 : 16) +
@@ -45,10 +48,12 @@ test("round-trips in 12 bytes plus the name, 4 for a trend, and 8 per earlier re
 });
 
 test("a forwarded copy has a decremented TTL and is cached", async () => {
-  await fc.assert(
+  await assertProperty(
+    ["a batch"],
     fc.property(
       message.filter(({ ttl }) => ttl > 0),
       (content) => {
+        reach("a batch", content.earlier.length > 0);
         const received = scalarCodec.decode(encodeScalar(content))!;
         const copy = scalarCodec.forwardedCopy(received);
         expect(scalarCodec.forwardedCopy(received)).toBe(copy);

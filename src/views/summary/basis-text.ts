@@ -26,9 +26,7 @@ function realNodeSentences({ validation }: Study): readonly string[] {
   const radioTimes = ratiosOf("dutyCycle").map((ratio) => 1 / ratio);
   const sentences = [
     ...(drains.length > 0 ? [`Real nodes have drained ${spanText(drains)} times as fast.`] : []),
-    ...(radioTimes.length > 0
-      ? [`Other real chips had ${spanText(radioTimes)} times our duty cycle, which is no current.`]
-      : []),
+    ...(radioTimes.length > 0 ? [`Real duty cycles (not currents) are ${spanText(radioTimes)} times ours.`] : []),
   ];
   return sentences.length > 0 ? sentences : ["No real node like these was compared."];
 }

@@ -2,7 +2,7 @@
 
 import type { EnergyCause, ExtraEnergy } from "../../study/versus/extra-energy.ts";
 import type { VersusPair } from "../../study/versus/versus.ts";
-import { extraBytesText } from "./extra-bytes-text.ts";
+import { extraBytesText, hasBytesAsNote } from "./extra-bytes-text.ts";
 
 /** Each follows "more" or "less". */
 const NOUNS: { readonly [cause in EnergyCause]: string } = {
@@ -40,5 +40,5 @@ export function causeText(pair: VersusPair, names: readonly string[]): string {
   if (pair.extraEnergy === undefined || subject === undefined) return extraBytesText(pair, names, true);
   const predicate = main!.aspect === "lifetime" ? "outlasts" : "draws less current than";
   const cause = `${names[subject]} ${predicate} ${names[1 - subject]} ${causeClause(pair, subject)}.`;
-  return `${cause} ${extraBytesText(pair, names)}`.trimEnd();
+  return hasBytesAsNote(pair) ? cause : `${cause} ${extraBytesText(pair, names)}`.trimEnd();
 }

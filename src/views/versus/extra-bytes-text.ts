@@ -25,6 +25,11 @@ function listNouns(nouns: readonly string[]): string {
   return nouns.length === 1 ? nouns[0] : `${nouns.slice(0, -1).join(", ")}, and ${nouns.at(-1)}`;
 }
 
+/** Whether a pair's extra bytes are only a note: after a tie, or after the cause of its energy, unless a written hop limit is to blame. */
+export function hasBytesAsNote({ claim, extraEnergy, extraBytes }: VersusPair): boolean {
+  return claim?.main.outcome === "alike" || (extraEnergy !== undefined && extraBytes?.hopLimit === undefined);
+}
+
 /**
  * The sentence on a pair's extra bytes; "" if it has none.
  * @param names those of the two sides

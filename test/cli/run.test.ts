@@ -257,7 +257,7 @@ describe("validate", () => {
   it("summarises a file of readings, and gives the same warnings as a run", async () => {
     const rows = ["0,3", "10,5.5", "nonsense,1", "20,-2", "30,4", "90,1"];
     const readings = temporary.write("few.csv", `timestamp,value\n${rows.join("\n")}\n`);
-    const set = `sensor={kind: csv, file: ${readings}, timestamp: timestamp (s)}`;
+    const set = `sensor={kind: csv, file: ${readings}, timestamp: timestamp (s), betweenRows: missing}`;
     const { code, stdout, stderr } = await called("validate", file, "--set", set, "--set", "sweep=null");
     const summary =
       "few.csv: 5 readings of value in Hz over 1 min 30 s, one every 10 s; first 3 at 0 s, last 1 at 90 s; from -2 to 5.5. 1 reading missing or unreadable.";

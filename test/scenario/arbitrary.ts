@@ -200,8 +200,10 @@ function makeValid(scenario: Scenario, { placement, settings }: Place): Scenario
   if (kind === "none") valid.sensor = { kind: "vibration" };
   if (scenario.epoch !== undefined) valid.epoch = "2027-02-03T04:05:06Z";
   const audience = scenario.audience;
+  const withRule = (limits: object) => ("alarm" in limits ? { ...limits, alarm: { above: "60 Hz" } } : limits);
+  if (Array.isArray(scenario.otherSensors))
+    valid.otherSensors = scenario.otherSensors.map(({ unit: _, ...own }, i) => withRule({ ...own, name: `other${i}` }));
   if (typeof audience === "object" && audience !== null) {
-    const withRule = (limits: object) => ("alarm" in limits ? { ...limits, alarm: { above: "60 Hz" } } : limits);
     const { perNode } = audience as { perNode?: object[] };
     valid.audience = { ...withRule(audience), ...(perNode && { perNode: perNode.map(withRule) }) };
   }

@@ -143,8 +143,14 @@ const SCENARIOS: readonly string[][] = [
   [
     "sensor={ kind: episodes, every: 5 s, cycle: { amplitude: 1, every: 1 min }, episode: { every: 1 min, lasts: 9 s } }",
   ],
+  [
+    "otherSensors=[{ name: a, baseline: 5, deadband: 1, cycle: { amplitude: 1, every: 1 min }, episode: { every: 1 min, lasts: 9 s, direction: up }, draws: [{ steady: 1 mA }] }]",
+    "encoder.segments=[{ dimensions: 16, range: [0, 9], threshold: 0.1 }]",
+    "protocols.p={ kind: resonance, threshold: 0.1 }",
+  ],
   ...ifKind(
     "csv",
+    ["sensor={ kind: csv, file: log.csv }", "otherSensors=[{ name: a, value: a, deadband: 1, format: {} }]"],
     ["sensor={ kind: csv, file: log.csv, format: {}, truth: { change: 1, hold: 9 s } }"],
     ["sensor={ kind: csv, file: log.csv }"],
   ),

@@ -191,6 +191,7 @@ describe("the argument of list", () => {
       "tieShuffle",
       "outOfRange",
       "oversizedMessages",
+      "commandMetrics",
     ];
     expect(names("scenario").filter((path) => !path.startsWith("references."))).toEqual([
       ...settings,
@@ -199,6 +200,7 @@ describe("the argument of list", () => {
       "resolved",
       "security",
       "routing",
+      "otherSensors",
       "faults",
       "show",
       "expect",

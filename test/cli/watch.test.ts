@@ -1,5 +1,5 @@
 /** `--watch`, in processes of its own. Each step waits for an output, never for a time. */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it, vi } from "vitest";
 import { CommandProcess } from "../../src/tools/watched-command.ts";
@@ -13,7 +13,8 @@ afterAll(temporary.remove);
 
 /** Creates a folder. `save` writes files into it as many editors do, by renaming; `null` removes one. */
 function project(name: string, files: object) {
-  const folder = join(temporary.folder, name);
+  // Messages name the real path.
+  const folder = join(realpathSync(temporary.folder), name);
   const save = (changes: object) => {
     for (const [file, text] of Object.entries(changes)) {
       const path = join(folder, file);

@@ -32,7 +32,7 @@ describe("an estimate over seeds", () => {
 
   it("has no interval with one seed, and a wider one under sequential stopping", () => {
     const values = [5, 7, 6, 4, 8, 5, 6, 7, 5, 6];
-    expect(meanEstimate([3, undefined], "student")).toEqual({ mean: 3, n: 1 });
+    expect(meanEstimate([3, undefined], "student")).toEqual({ mean: 3, n: 1, statistic: "mean" });
     expect(meanEstimate(values, "anytime-valid").interval.high).toBeGreaterThan(
       meanEstimate(values, "student").interval.high,
     );

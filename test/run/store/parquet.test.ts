@@ -102,7 +102,12 @@ describe("a table in a Parquet file", () => {
   });
 
   it("records the sensor's unit if it is known", () => {
-    const truth: Table<"truth"> = { node: ["a"], atS: Float64Array.of(0), value: Float64Array.of(21.5) };
+    const truth: Table<"truth"> = {
+      node: ["a"],
+      quantity: [""],
+      atS: Float64Array.of(0),
+      value: Float64Array.of(21.5),
+    };
     const unitOf = (unit: string | null) => {
       const { key_value_metadata: pairs } = parquetMetadata(encodeParquetTable("truth", truth, unit).buffer);
       return JSON.parse(pairs?.find(({ key }) => key === COLUMNS_KEY)?.value ?? "").value.unit;

@@ -168,7 +168,7 @@ describe("the notes of a summary", () => {
 
   it("give the projected time and the error of real nodes, and leave nodes.draws to the details on bare boards", () => {
     const [bare, loaded] = [[], ["nodes.draws=[sht4x]"]].map((set) => runAnswer(simulate(...set)));
-    expect(bare.basis).toMatch(/projected from \d.* 0\.8 to 4 times/u);
+    expect(bare.basis).toMatch(/projected from \d.* 1 to 2\.9 times/u);
     expect([bare.basis, bare.validation, loaded.validation].map((text) => text.includes("nodes.draws"))).toEqual([
       false,
       true,

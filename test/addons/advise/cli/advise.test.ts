@@ -115,7 +115,8 @@ describe("the advice for a log", () => {
     expect(inNewFolder).toEqual(inSameFolder);
     expect(headlineIn(out)).toBe(headline);
     expect(advice.conclusion.groups[0].protocols.length).toBeGreaterThan(1);
-    expect(inSameFolder).toEqual(advice.conclusion);
+    // Advice stops once it is certain, and so has medians. A sweep of the same seeds has means.
+    expect(inSameFolder).toEqual(JSON.parse(JSON.stringify(advice.conclusion).replaceAll('"median"', '"mean"')));
   }, 240_000);
 });
 

@@ -51,12 +51,30 @@ describe("a plot", () => {
       "method",
       "statistic",
       "unit",
+      "seeds",
+      "capped",
+      "unreached",
     ]);
     // The means. MQTT has no threshold, so each of its two values appears at both thresholds.
     expect(rows.map((row) => row[4])).toEqual([100, 100, 101, 101, 20, 10, 21, 11]);
     const radius = 4.3027 / Math.sqrt(3); // t(0.975, 2) · s / √n
     const [low, high] = [expect.closeTo(11 - radius, 3), expect.closeTo(11 + radius, 3)];
-    expect(rows.at(-1)).toEqual(["resonance", "ring", 0.2, "transmissions", 11, low, high, 3, "student", "mean", ""]);
+    expect(rows.at(-1)).toEqual([
+      "resonance",
+      "ring",
+      0.2,
+      "transmissions",
+      11,
+      low,
+      high,
+      3,
+      "student",
+      "mean",
+      "",
+      "all",
+      0,
+      0,
+    ]);
   });
 
   it.each([

@@ -38,7 +38,12 @@ describe("a survival curve", () => {
     // t(0.975, 2) = 4.303, and the standard deviation is 0.1.
     expect(points[1].estimate.interval!.high).toBeCloseTo(0.5 + (4.303 * 0.1) / Math.sqrt(3), 3);
     const apart = [1, 2].map((days) => ({ lostByDays: { p100: days }, observedDays: days }));
-    expect(estimateSurvival(apart, "student")[1].estimate).toEqual({ mean: 0.5, interval: { low: 0, high: 1 }, n: 2 });
+    expect(estimateSurvival(apart, "student")[1].estimate).toEqual({
+      mean: 0.5,
+      interval: { low: 0, high: 1 },
+      n: 2,
+      statistic: "mean",
+    });
   });
 
   it("counts seeds without deaths, and ends with the shortest observation of survivors", () => {

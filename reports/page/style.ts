@@ -267,6 +267,7 @@ dl.glossary{grid-template-columns:max-content 1fr}
 main:has(.live-ask:not([hidden])){display:flex;flex-direction:column}
 .live{order:1}
 .table-notes{break-before:avoid}
+.verdict .table-notes{margin-block:.2rem;font-size:.82rem;line-height:1.3}
 :root:not([data-print=all]) :is(.rest,.part details:not([open]),.part:not(:has(>:not(h2,.rest,details)))){display:none}
 .vega-bindings:has(select){display:flex!important}
 .vega-bindings select{appearance:none;border:0;padding:0}

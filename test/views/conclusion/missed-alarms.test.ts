@@ -71,8 +71,10 @@ it("a withheld alarm keeps the setting that would send it", () => {
   expect(textOf([3])).not.toContain("reporting.crossings");
 });
 
-it("a scenario that names no alarm has none of them", () => {
-  expect(textOf([3], { figures: { slowestAlarm: undefined } })).toBe("");
+it("a scenario that names no alarm has only its misses stated", () => {
+  const unnamed = { figures: { slowestAlarm: undefined } };
+  expect(textOf([0], unnamed)).toBe("");
+  expect(figuresIn(textOf([3], unnamed))).toEqual([3, 40]);
 });
 
 it("a protocol that reports nothing is blamed for no alarm", () => {

@@ -50,6 +50,7 @@ describe("the line for an expectation of a run", () => {
       facts: [],
       about: "",
       answer,
+      explainColumns: () => [],
       tables: none,
       why: none,
       explore: none,

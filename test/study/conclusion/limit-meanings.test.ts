@@ -41,7 +41,7 @@ describe("a limit on the error in the sensor's unit", () => {
     ["error <= 0.3 °C", undefined, 1],
     ["error <= 3 %", "%", 0],
   ])("%s, with a sensor in %s, has %d errors", (limit, unit, count) => {
-    expect(verdictErrors({ require: [limit] }, [], unit)).toHaveLength(count);
+    expect(verdictErrors({ require: [limit] }, [], { sensorUnit: unit })).toHaveLength(count);
   });
 });
 

@@ -44,7 +44,7 @@ describe("the description of scenario files", () => {
     }
   });
 
-  it.each(all)("%s is documented, and its default is valid and has a source", (_path, parameter) => {
+  it.each(all)("%s is documented, and its default is valid and has a source", (path, parameter) => {
     expect(parameter.doc.trim()).not.toBe("");
     expect(formatExpected(parameter)).not.toMatch(/undefined|NaN/);
     const assumed = settingDefault(parameter);
@@ -52,7 +52,9 @@ describe("the description of scenario files", () => {
     const needsSource = parameter.type !== "variant";
     if (needsSource) expect(parameter.source?.trim()).toBeTruthy();
     const decoder = new SettingsDecoder();
-    decoder.decode(parameter, assumed);
+    // Only the kind of another sensor has a default.
+    const required = path === "otherSensors[]" && { name: "a", baseline: 0, deadband: 1 };
+    decoder.decode(parameter, required || assumed);
     expect(decoder.errors).toEqual([]);
   });
 

@@ -52,14 +52,16 @@ describe("a restart of the logger", () => {
 describe("a dated table", () => {
   const hourly = (year: number, hours: number[]) =>
     hours.map((hour) => new Date(Date.UTC(year, 2, 14, hour)).toISOString());
-  const spanOf = (stamps: string[]) => logged(stamps, "time").spanS / 3600;
+  const spanOf = (stamps: string[], hints = {}) => understood(tableOf(stamps, "time"), hints).spanS / 3600;
 
   it("keeps the rows of a clock that fell back by years in their places", () => {
     expect(spanOf([...hourly(2026, [0, 1, 2]), ...hourly(2013, [0]), ...hourly(2026, [4, 5, 6, 7])])).toBe(7);
   });
 
   it("keeps a true gap of years", () => {
-    expect(spanOf([...hourly(2013, [0, 1]), ...hourly(2026, [0, 1, 2, 3, 4])])).toBeGreaterThan(13 * 365 * 24);
+    expect(
+      spanOf([...hourly(2013, [0, 1]), ...hourly(2026, [0, 1, 2, 3, 4])], { betweenRows: "missing" }),
+    ).toBeGreaterThan(13 * 365 * 24);
   });
 
   it("may have its times before its dates", () => {

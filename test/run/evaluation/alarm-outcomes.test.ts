@@ -40,8 +40,9 @@ describe.runIf(hasKind("csv"))("the alarms of a log", () => {
       const own = sendAll.alarms.filter((alarm) => alarm.node === node);
       expect(own.map(minuteOf)).toEqual(ALARM_MINUTES);
       expect(own.map(({ lastsS }) => lastsS)).toEqual([120, 240, 120]);
-      // The delay includes the minute since the last reading.
-      expect(own.map(({ source, delayS }) => [source, Math.floor(delayS)])).toEqual(own.map(() => ["", 60]));
+      // The delay includes the minute since the last reading. The third node's first reading is that of the second alarm.
+      const waitsS = [60, node === "node-3" ? 0 : 60, 60];
+      expect(own.map(({ source, delayS }) => [source, Math.floor(delayS)])).toEqual(waitsS.map((waitS) => ["", waitS]));
       const detectedByDeadband = deadband.alarms.filter((alarm) => alarm.node === node && alarm.delayS !== null);
       expect(detectedByDeadband.map(minuteOf)).toEqual([10]);
     }

@@ -17,7 +17,7 @@ const linesOf = (alarms, { maxLines = 4 } = {}) => alarmLines(alarms, maxLines, 
 
 it("an alarm's line gives its source, its local time in the log, and its outcome", () => {
   expect(linesOf([alarm("KR04", "2026-06-06T00:10:00Z")])).toEqual([
-    "Alarm of KR04, 2026-06-06 02:10, 6 h long: noticed within 1 min 10 s.",
+    "Alarm of KR04, 2026-06-06 02:10, 6 h long: noticed after up to 70 s.",
   ]);
   expect(linesOf([alarm("", "2026-01-06T00:10:00Z", { missed: 10, delayS: undefined })])).toEqual([
     "Alarm 2026-01-06 01:10, 6 h long: missed.",
@@ -36,7 +36,7 @@ it("missed alarms are listed first, then the slowest, and the rest are counted",
   // The maximum includes the line that counts the rest.
   const lines = linesOf(alarms, { maxLines: 3 });
   expect(lines.map((line) => line.replace(/^Alarm of /, "").slice(0, 1))).toEqual(["b", "c", "…"]);
-  expect(lines[0]).toMatch(/missed 3 of 10 times, else noticed within/);
+  expect(lines[0]).toMatch(/missed 3 of 10 times, else noticed after up to/);
   expect(lines[2]).toBe("… and 2 more, all noticed.");
   expect(linesOf(alarms, { maxLines: 2 })[1]).toBe("… and 3 more, all noticed.");
   expect(linesOf(alarms, { maxLines: 1 })).toEqual(["… and 4 more, 1 of them missed at times."]);

@@ -112,11 +112,11 @@ describe("the advice for a log", () => {
     };
     const inSameFolder = await sweepConclusion(out);
     const inNewFolder = await sweepConclusion(join(temporary.folder, "alone"));
-    expect(inNewFolder).toEqual(inSameFolder);
+    // Advice stops once it is certain, so its folder has medians. A sweep of the same seeds alone has means.
+    expect(inNewFolder).toEqual(JSON.parse(JSON.stringify(inSameFolder).replaceAll('"median"', '"mean"')));
     expect(headlineIn(out)).toBe(headline);
     expect(advice.conclusion.groups[0].protocols.length).toBeGreaterThan(1);
-    // Advice stops once it is certain, and so has medians. A sweep of the same seeds has means.
-    expect(inSameFolder).toEqual(JSON.parse(JSON.stringify(advice.conclusion).replaceAll('"median"', '"mean"')));
+    expect(inSameFolder).toEqual(advice.conclusion);
   }, 240_000);
 });
 

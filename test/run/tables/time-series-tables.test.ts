@@ -71,10 +71,11 @@ describe("time-series tables", () => {
       { protocol: "q", evaluation: second },
     ]);
     expect(tables).toEqual({
-      truth: { node: ["b"], atS: Float64Array.of(1), value: Float64Array.of(Number.NaN) },
+      truth: { node: ["b"], quantity: [""], atS: Float64Array.of(1), value: Float64Array.of(Number.NaN) },
       beliefs: {
         protocol: ["p"],
         node: ["a"],
+        quantity: [""],
         atS: Float64Array.of(2),
         value: Float64Array.of(5),
         takenS: Float64Array.of(1.5),
@@ -82,6 +83,7 @@ describe("time-series tables", () => {
       events: {
         protocol: ["q"],
         node: ["a"],
+        quantity: [""],
         startS: Float64Array.of(1),
         endS: Float64Array.of(2),
         detected: Float64Array.of(0),

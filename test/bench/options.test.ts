@@ -55,6 +55,7 @@ const INVALID_OPTIONS: readonly (readonly [bench: string, args: readonly string[
   ["tuning", ["--searches", "0"], "--searches: found 0"],
   ["vframe", ["--json"], "Unknown option '--json'"],
   ["vframe-soak", ["--cases", "0"], "--cases: found 0, expected a whole number of at least 1."],
+  ["watch", ["--rounds", "2"], "--rounds: found 2, expected a whole number of at least 3."],
 ];
 
 describe("benchmark options", () => {

@@ -52,8 +52,8 @@ describe("the starter scenario", () => {
     return `${replaced.reduce((text, pattern) => text.replace(pattern, ""), active)}\n${section}`;
   }
 
-  it("shows an alarm, a sweep and another radio", () => {
-    expect(sections.map((section) => Object.keys(parse(section))[0])).toEqual(["audience", "sweep", "radio"]);
+  it("shows an alarm, commands, a sweep and another radio", () => {
+    expect(sections.map((section) => Object.keys(parse(section))[0])).toEqual(["audience", "traffic", "sweep", "radio"]);
   });
 
   it.each(["", ...sections])("runs, and each row delivers, with the section %j", (section) => {

@@ -26,9 +26,12 @@ export function checkScenario(
   asked: RunSpec,
 ): Promise<{ readonly title?: string; readonly problems: readonly string[] }> {
   return new Promise((resolve) => {
+    let title = "";
     engine.ask({ kind: "open", asked }, (response) => {
-      if (response.kind === "site") resolve({ title: response.title, problems: [] });
+      if (response.kind === "site") title = response.title;
       if (response.kind === "refused") resolve({ problems: response.problems });
+      // Only now is the worker free, so that the next request need not wait for a new one to load.
+      if (response.kind === "done") resolve({ title, problems: [] });
     });
   });
 }

@@ -1,10 +1,10 @@
 import { called } from "./call.ts";
 
-/** The commands that a help text lists: one on each line with its description, or the add-ons' by name only. */
+/** The commands that a help text lists: one on each line with its description, or by name only in a group. */
 export function listedCommands(help: string): string[] {
-  const [described = "", addons = ""] = (help.split("SUBCOMMANDS")[1] ?? "").split(/^ADD-ONS.*$/m);
+  const [described = "", more = ""] = (help.split("SUBCOMMANDS")[1] ?? "").split(/^MORE COMMANDS.*$/m);
   const names = Array.from(described.matchAll(/^ {2}([a-z-]+) /gm), ([, name]) => name);
-  return [...names, ...(addons.match(/[a-z-]+/g) ?? [])];
+  return [...names, ...(more.match(/(?<=[:,] )[a-z-]+/g) ?? [])];
 }
 
 /** The help text of every leaf command, with the command's name. */

@@ -1,5 +1,5 @@
 /**
- * Runs `resonance hunt` on each scenario of scenarios/hunt, and ends with the highest exit code.
+ * Runs `resonance hunt` on each scenario in the folder `scenarios` beside it, and ends with the highest exit code.
  * Usage: npm run test:hunt -- [options of resonance hunt]
  */
 
@@ -10,7 +10,7 @@ import { isDesktopFile } from "../../bundle/bundled.mjs";
 
 const INTERRUPTED = 130;
 const CLI = resolve(import.meta.dirname, "../../cli/resonance.mjs");
-const FOLDER = resolve(import.meta.dirname, "../../../scenarios/hunt");
+const FOLDER = resolve(import.meta.dirname, "scenarios");
 
 for (const file of readdirSync(FOLDER).filter((name) => !isDesktopFile(name))) {
   const words = [CLI, "hunt", resolve(FOLDER, file), ...process.argv.slice(2)];

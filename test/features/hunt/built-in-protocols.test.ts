@@ -13,11 +13,11 @@ import { drawTrial } from "../../../src/features/hunt/trials.ts";
 import { loadScenario } from "../../../src/platform/node/load-scenario.ts";
 import { builtInCatalogues } from "../../../src/scenario/built-in-catalogues.ts";
 
-const FOLDER = resolve(import.meta.dirname, "../../../scenarios/hunt");
+const FOLDER = resolve(import.meta.dirname, "../../../src/tools/hunt/scenarios");
 const REGRESSIONS = resolve(import.meta.dirname, "regressions");
 const load = (file) => loadScenario(resolve(FOLDER, file));
 
-describe("the scenarios in scenarios/hunt", () => {
+describe("the scenarios in src/tools/hunt/scenarios", () => {
   it("cover all built-in protocols and radios", () => {
     const all = readdirSync(FOLDER).map((file) => load(file).scenario.settings);
     const protocols = all.flatMap((one) => Object.values(one.protocols).map(({ kind }) => kind));

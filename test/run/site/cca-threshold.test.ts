@@ -69,7 +69,9 @@ describe("the CCA threshold", () => {
   });
 
   it("is below 8 dB in no shipped scenario or guide", () => {
-    const files = globSync(["scenarios/**/*.yaml", "docs/guides/*.md", "docs/tutorial.md"], { cwd: root });
+    const files = globSync(["{scenarios,src/tools/hunt}/**/*.yaml", "docs/guides/*.md", "docs/tutorial.md"], {
+      cwd: root,
+    });
     expect(files.filter((path) => /ccaThreshold: (\[[^\]]*)?\b[0-7] dB\b/.test(read(path)))).toEqual([]);
   });
 });

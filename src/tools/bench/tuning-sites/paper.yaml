@@ -1,4 +1,4 @@
-title: The 50 battery nodes of scenarios/findings/battery.yaml
+title: Fifty battery nodes in an office
 seed: battery
 duration: 12 h
 warmup: 4 h

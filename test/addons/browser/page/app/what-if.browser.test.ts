@@ -65,7 +65,7 @@ tune: auto`,
   ],
   [
     "a cluster",
-    readFileSync("scenarios/hunt/inference.yaml", "utf8").split("sweep:")[0],
+    readFileSync("src/tools/hunt/scenarios/inference.yaml", "utf8").split("sweep:")[0],
     [["network", "wifi", "topology.link.network=wifi"]],
   ],
 ];

@@ -5,7 +5,7 @@ warmup: 0 s
 nodes: { count: 5 }
 topology: { kind: ring, link: { kind: lossy, loss: 2 % } }
 sensor: { kind: bearing, every: 30 s }
-encoder: { kind: trained, model: ../data/bearing-encoder.json }
+encoder: { kind: trained, model: ../../../../scenarios/data/bearing-encoder.json }
 audience: sink
 reporting: { silence: 1 min }
 protocols:

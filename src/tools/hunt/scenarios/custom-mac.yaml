@@ -8,7 +8,7 @@ channel: { environment: factory }
 traffic: { kind: poisson, every: 500 ms, size: 20 B }
 audience: sink
 protocols:
-  csma-ca: { from: ../own/csma-ca.ts }
+  csma-ca: { from: ../../../../scenarios/own/csma-ca.ts }
 sweep:
   nodes.placement.kind: [grid, line]
   protocols.csma-ca.retries: [3, 0]

@@ -5,7 +5,7 @@ description: >
   falls behind.
 # The recording is the output of layer 6 of 12 of openai-community/gpt2 (MIT licence), at commit
 # 607a30d783dfa663caf39e06633721c8d4cfcd7e, computed in float32 and saved as float16. Its input is the first 128 tokens of
-# ../data/gpt2-prompt.txt, a model-written text. docs/guides/language-models.md has the program that made it.
+# ../data/gpt2-prompt.txt, a model-written text. src/addons/language-models/README.md has the program that made it.
 seed: precision
 duration: 3 min
 nodes: { count: 1, gateways: 1, bootSpread: 0 s }

@@ -1,4 +1,4 @@
-/** `npm run test:native`: tests that need a working @tensorflow/tfjs-node (docs/guides/text-encoders.md), and fail without one. */
+/** `npm run test:native`: tests that need a working @tensorflow/tfjs-node (src/addons/text/README.md), and fail without one. */
 import { defineConfig } from "vitest/config";
 import usual from "../../vitest.config.ts";
 

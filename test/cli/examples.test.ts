@@ -64,12 +64,10 @@ it.each([
   await expectFirstScreen(folderOf(file), await outcomeOf("sweep", file), { hasReason });
 });
 
-it("the distances in the guide to encoders are those that its example prints", async () => {
+it("the distances in the guide to texts are those that its example prints", async () => {
   const { stdout } = await outcomeOf("run", "scenarios/semantic-filter.yaml");
   const printed = stdout.split("\n").map((line) => line.split(/ {2,}/));
-  const quoted = [
-    ...read("docs/guides/text-encoders.md").matchAll(/^\| .+ \| (.+) \| (0\.\d{3}) \| \**(sent|suppressed)/gm),
-  ];
+  const quoted = [...read("docs/guides/texts.md").matchAll(/^\| .+ \| (.+) \| (0\.\d{3}) \| \**(sent|suppressed)/gm)];
   expect(quoted).toHaveLength(3);
   for (const [, text, distance, outcome] of quoted)
     expect(printed.find(([first]) => first === text)?.slice(-2)).toEqual([outcome, distance]);

@@ -1,4 +1,4 @@
-/** Runs the job scripts from the code blocks of the guide to batch systems. Each task simulates one shard of a sweep. */
+/** Runs the job scripts from the code blocks of the queue's page. Each task simulates one shard of a sweep. */
 import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -10,7 +10,7 @@ import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
 import { sweepHere } from "../support/threads-here.ts";
 import { codeBlocks } from "./quotations.ts";
 
-const [, guide] = read("docs/guides/batch-systems.md").split("\n## Shards\n");
+const [, guide] = read("src/addons/queue/README.md").split("\n## Shards\n");
 const blocksOf = (language: string) =>
   codeBlocks(guide).flatMap((block) => (block.language === language ? [block.text] : []));
 
@@ -48,7 +48,7 @@ async function runTask(script: string, variables: { readonly [name: string]: str
   return words[words.indexOf("--out") + 1]!;
 }
 
-describe.skipIf(process.platform === "win32")("the guide to batch systems", () => {
+describe.skipIf(process.platform === "win32")("the queue's page", () => {
   it("shows a Slurm array and a Kubernetes indexed Job whose shards can be merged", async () => {
     const [script, mergeCommands] = blocksOf("bash");
     const job = parse(blocksOf("yml")[0]!);

@@ -10,14 +10,17 @@ import { expectListedWarnings, LINES_IN_MANUAL } from "../cli/examples.ts";
 import { expectFirstScreen } from "../cli/first-screen.ts";
 import { type Ended, resonance } from "../cli/launch.ts";
 import { type Temporary, temporaryFolder } from "../cli/temporary.ts";
+import { PAGES_BESIDE_CODE } from "./pages-beside-code.ts";
 import { codeBlocks, renewQuotations } from "./quotations.ts";
 import { copyNames, savedName, writeReaderFiles } from "./reader-files.ts";
 
 const blocksOf = (page: string, language: string) =>
   codeBlocks(read(page)).filter((block) => block.language === language);
 
-const pages = projectFiles().filter((path) => /^(README|docs\/.*)\.md$/.test(path));
-const guides = pages.filter((path) => /^docs\/(tutorial|resonance|guides\/)/.test(path));
+const pages = [...projectFiles().filter((path) => /^(README|docs\/.*)\.md$/.test(path)), ...PAGES_BESIDE_CODE];
+const guides = pages.filter(
+  (path) => /^docs\/(tutorial|resonance|guides\/)/.test(path) || PAGES_BESIDE_CODE.includes(path),
+);
 /** Other pages run only if they quote an output, because the commands of the findings take hours. */
 const pagesToRun = pages.filter((page) => guides.includes(page) || blocksOf(page, "text").length > 0);
 const examples = guides
@@ -104,7 +107,7 @@ describe("the guides", { timeout: TIMEOUT_MS }, () => {
 
   it("would fail with a wrong command or figure (negative control)", () => {
     expect(() => outcomeOf("npx resonance run missing.yaml")).toThrow("missing.yaml");
-    const current = renew(read("docs/guides/calibration.md"));
+    const current = renew(read("docs/guides/your-data.md"));
     const stale = current.replace(/^(Exponent +)\d/m, "$1-");
     expect(stale).not.toBe(current);
     expect(renew(stale)).toBe(current);

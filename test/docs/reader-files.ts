@@ -41,7 +41,7 @@ export function writeReaderFiles(temporary: Temporary, pages: readonly string[])
   writeOwnModel(temporary);
 }
 
-/** For sensor-data.md: a folder for each state, with three recordings at 50 Hz. */
+/** For the page on recordings: a folder for each state, with three recordings at 50 Hz. */
 function writeTrials({ folder, write }: Temporary): void {
   for (const [state, durationS] of Object.entries({ jumping: 40, stairs: 20, walking: 60 })) {
     mkdirSync(join(folder, "trials", state), { recursive: true });
@@ -53,7 +53,7 @@ function writeTrials({ folder, write }: Temporary): void {
   }
 }
 
-/** For own-model.md: a signal, and the vectors of a "model" that maps each state to an axis, with some noise. */
+/** For the same page: a signal, and the vectors of a "model" that maps each state to an axis, with some noise. */
 function writeOwnModel({ write }: Temporary): void {
   const { signal, signalLabels } = madeUpSensor();
   const vectorOf = (window: number) =>

@@ -141,7 +141,7 @@ function metricBlocks(): readonly string[] {
 function diagnosticBlocks(): readonly string[] {
   return [
     "# Diagnostics",
-    "A **warning** means that a result may mislead, and is printed with it. If it concerns only rejected values, `--full` shows it. A **note** needs no action; `--full` and the page show it. Scripts find both in the JSON field [`diagnostics`](results.md#diagnostics). The tables give each code's usual level; a warning that predicts a metric becomes a note once a run has measured it. The remedies here are general, and [`run --try`](../guides/try.md) measures changes on your site.",
+    "A **warning** means that a result may mislead, and is printed with it. If it concerns only rejected values, `--full` shows it. A **note** needs no action; `--full` and the page show it. Scripts find both in the JSON field [`diagnostics`](results.md#diagnostics). The tables give each code's usual level; a warning that predicts a metric becomes a note once a run has measured it. The remedies here are general, and [`run --try`](../guides/debugging.md#try-changes) measures changes on your site.",
     ...Object.entries<CodeTable>(CODE_TABLES).flatMap(([heading, codes]) => [
       `## ${heading}`,
       table(
@@ -218,7 +218,7 @@ const HOST_SECTIONS: readonly (readonly [string, string, { readonly [file: strin
   ["host.timing", "The link layer's timing services.", { "sim/host.ts": ["Timing"] }],
   [
     "host.phy",
-    "The transceiver of a [MAC of your own](../guides/custom-macs.md), and its callbacks. A call returns false, and changes nothing, if the radio cannot do it or a frame is being sent.",
+    "The transceiver of a [MAC of your own](../guides/custom-protocols.md#write-your-own-mac), and its callbacks. A call returns false, and changes nothing, if the radio cannot do it or a frame is being sent.",
     { "sim/phy.ts": ["Phy", "PhyEvents"] },
   ],
 ];

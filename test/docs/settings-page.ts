@@ -42,7 +42,7 @@ export function settingBlocks(): readonly string[] {
     "# Settings",
     "This page lists every key of a [scenario file](../guides/scenarios.md). `npx resonance list NAME` adds the source of a setting's default, or the figures of a board.",
     'A setting that several kinds share is described once. The other kinds name it in a line that begins with "As", with any default or ladder of their own. "Under `from`" there means that a key such as `to.near` is described as `from.near`.',
-    "A protocol may [override](../guides/scenarios.md#per-protocol-radio-and-routing) the settings marked (choice) or (factor), and those inside them. A [sweep](../guides/sweeps.md) that lists values of a choice, or of a protocol's own setting, picks the best; all others are factors. By itself, [`tune`](../guides/tuning.md) tries only the values of a *ladder*.",
+    "A protocol may [override](../guides/scenarios.md#per-protocol-radio-and-routing) the settings marked (choice) or (factor), and those inside them. A [sweep](../guides/sweeps.md) that lists values of a choice, or of a protocol's own setting, picks the best; all others are factors. By itself, [`tune`](../guides/comparison.md#2-give-each-protocol-its-best-settings) tries only the values of a *ladder*.",
     catalogueNames.map(sectionLink).join(" · "),
     ...catalogueNames.flatMap((name) => sections.get(name)!),
   ].filter(Boolean);

@@ -21,7 +21,7 @@ describe("an environment", () => {
       ...channelOf(JSON.stringify(settings)),
     });
     const cells = [settings.pathLoss, [settings.fading.kFactor], settings.slowFading].flatMap(Object.values);
-    expect(read("docs/models/environments.md")).toContain(`| \`${name}\` | ${cells.join(" | ")} |`);
+    expect(read("docs/models/channel.md")).toContain(`| \`${name}\` | ${cells.join(" | ")} |`);
   });
 
   it("changes the run through its fading, and not through its name", () => {

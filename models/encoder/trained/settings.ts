@@ -142,7 +142,7 @@ export function refuseForeignModel(model: string): void {
       path: "model",
       found: `${model}, a model of another framework`,
       expected: "a file that resonance train writes",
-      hint: "save its outputs, and write encoder: { kind: table, file: vectors.csv, operations: … }; see docs/guides/own-model.md",
+      hint: "save its outputs, and write encoder: { kind: table, file: vectors.csv, operations: … }; see src/addons/recordings/README.md#bring-your-own-model",
     });
 }
 

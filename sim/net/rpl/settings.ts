@@ -43,7 +43,7 @@ export const RPL_DEFAULTS: RplSettings = {
 
 /**
  * For moving relays under `routing: repaired`, and a step of `tune`: slow timers that spare batteries, all within Contiki-NG's ranges. Our
- * choice. Rarer probes lose readings: see docs/models/mobility.md.
+ * choice. Rarer probes lose readings: see docs/models/network.md#routes-among-moving-nodes.
  */
 export const BATTERY_SETTINGS: RplSettings = {
   ...RPL_DEFAULTS,

@@ -15,8 +15,7 @@ interface RepeatedRun {
   readonly protocols: { readonly [name: string]: { readonly digest: string } };
 }
 
-const REMEDY =
-  "Repeat the run with that version (docs/reference/compatibility.md lists the releases), or run the sweep again.";
+const REMEDY = "Repeat the run with that version (docs/upgrading.md lists the releases), or run the sweep again.";
 const SAME_CODE =
   "The simulation code, settings and input files are the same, so the run is not deterministic. Check your own modules and the native back end; if you use neither, please report it.";
 

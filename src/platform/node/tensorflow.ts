@@ -59,7 +59,7 @@ export const TFJS_INSTALL_COMMAND = `npm install ${TENSORFLOW_PACKAGE}@${TFJS_PA
 
 const NATIVE_PACKAGE = "@tensorflow/tfjs-node";
 /** Without `--save-dev`, npm installs nothing in a clone: it skips the project's own optional peers. */
-const NATIVE_HINT = `Install it: npm install --save-dev ${NATIVE_PACKAGE}@4.22.0, and allow its install script, which downloads libtensorflow. To build it against conda-forge's library instead, see docs/guides/text-encoders.md. Or use the default back end.`;
+const NATIVE_HINT = `Install it: npm install --save-dev ${NATIVE_PACKAGE}@4.22.0, and allow its install script, which downloads libtensorflow. To build it against conda-forge's library instead, see src/addons/text/README.md. Or use the default back end.`;
 
 /** The names under which the back ends register with TensorFlow.js. */
 const REGISTERED_AS = { js: "cpu", "training-wasm": "wasm", wasm: "wasm", native: "tensorflow" } as const;

@@ -45,7 +45,7 @@ export function workloadWarnings(...scenarios: readonly { readonly settings: Set
   ];
 }
 
-/** A quiet network of 500 nodes, in docs/benchmarks.md. */
+/** A quiet network of 500 nodes, in src/tools/bench/README.md. */
 const NODE_DAYS_PER_S = 200;
 
 function directLifeWarnings(settings: Settings): Diagnostic[] {

@@ -70,7 +70,7 @@ export function renderDrift(results: Results): string {
 
 ${table(["Signal", "Updates, filter ÷ deadband", "Alarms", "Missed by the deadband", "Missed by the filter"], rows)}
 
-**Neither misses an alarm if nodes [send each crossing of the limit](guides/alarms.md#send-the-crossings),** which takes ${range(added, 0, " to ")} % more updates. The published Resonance has no such rule. Without it, the filter misses slightly more alarms than the deadband, and raises some false ones, since it rounds its readings.
+**Neither misses an alarm if nodes [send each crossing of the limit](guides/faults.md#send-the-crossings),** which takes ${range(added, 0, " to ")} % more updates. The published Resonance has no such rule. Without it, the filter misses slightly more alarms than the deadband, and raises some false ones, since it rounds its readings.
 The shares depend on [our limits](findings-data.md#drifting-signals-and-real-logs), which lie within the logs' usual range. A deadband never withholds an alarm that exceeds its limit by more than the deadband. The logs are from the Numenta Anomaly Benchmark.`;
 }
 

@@ -29,6 +29,6 @@ export function renderPages(
       TOPICS.map((topic) => [`docs/findings/${topic.name}.md`, renderTopic(topic, results, stale)]),
     ),
     ...insert("README.md", renderReadmeFindings(results)),
-    ...insert("docs/models/trained-encoders.md", renderUnfilteredAccuracies(results)),
+    ...insert("src/addons/recordings/README.md", renderUnfilteredAccuracies(results)),
   };
 }

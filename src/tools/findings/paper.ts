@@ -28,7 +28,7 @@ function renderLifetimes(results: Results): string {
   const wide = (protocol: string) => years(entryOf(results["wide-field"], protocol).objective!);
   return `## Lifetimes by site
 
-The table gives lifetimes in years, with the best settings that we found for a latency limit of 3 s. MQTT and MQTT-SN have a deadband. We call a lead below ${formatShare(SEARCH_SCATTER)} a tie, as we do [after a search](guides/tuning.md#how-far-to-trust-it).
+The table gives lifetimes in years, with the best settings that we found for a latency limit of 3 s. MQTT and MQTT-SN have a deadband. We call a lead below ${formatShare(SEARCH_SCATTER)} a tie, as we do [after a search](guides/comparison.md#how-far-to-trust-it).
 
 ${lifetimeTable(results)}
 
@@ -108,7 +108,7 @@ const LIMITS = `## Limits
 - The settings fit these sites as written, and leave almost no margin.
 - TSCH's receive window is 1 ms, the shortest that we know from Contiki-NG's own configurations. Our model has no jitter of time stamps to limit it. In a trial on four seeds, 600 µs gave MQTT-SN 16 to 17 % more lifetime among the machines and with two brokers, but no reliable gain along the tunnel.
 - All nodes of a protocol check the channel at the same interval, and all relays run on batteries. A relay on mains power could listen all the time.
-- RPL and TSCH send far fewer control frames than at Contiki-NG's defaults, and start with a formed network, except in the row "Cold start with RPL". Among moving nodes, our RPL [delivers more](models/validation.md#rpl-and-tsch) than Contiki-NG's.
+- RPL and TSCH send far fewer control frames than at Contiki-NG's defaults, and start with a formed network, except in the row "Cold start with RPL". Among moving nodes, our RPL [delivers more](../src/tools/validation/README.md#rpl-and-tsch) than Contiki-NG's.
 - Gateways have mains power and an ideal backhaul. Boards are bare, except in the filter's curves and in \`npm start\`, and links are synthetic. So are the signals, except for two logs, and those of the sites only jump.
 - The intervals cover neither better settings nor the [models' limits](models/limits.md).`;
 

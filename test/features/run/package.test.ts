@@ -12,6 +12,7 @@ import * as library from "../../../src/index.ts";
 import { VERSION } from "../../../src/run/version.ts";
 import { read, root } from "../../../src/tools/project.ts";
 import { claiming } from "../../cli/launch.ts";
+import { PAGES_BESIDE_CODE } from "../../docs/pages-beside-code.ts";
 import { codeBlocks } from "../../docs/quotations.ts";
 import { madeUpTable, SCENARIO } from "../../support/made-up-models.ts";
 import { installedByGit } from "./installed.ts";
@@ -28,9 +29,9 @@ export const table: number = renderTable({} as never);
 export const seedOf = (manifest: Manifest): number => manifest.seed;
 `;
 
-/** The property-based tests and the first two programs of the library's guide. */
-const [GUIDE_TEST, COPIES_TEST, SWEEP_SAMPLE, SAMPLE] =
-  read("docs/guides/library.md").match(/(?<=^```ts\n)[\s\S]*?(?=^```)/gm)!;
+/** The property-based tests and the first two programs of the guide to testing, which follow its test with `hunt`. */
+const [, GUIDE_TEST, COPIES_TEST, SWEEP_SAMPLE, SAMPLE] =
+  read("docs/guides/testing.md").match(/(?<=^```ts\n)[\s\S]*?(?=^```)/gm)!;
 
 /** The tutorial's scenario and its property-based test. */
 const [WAREHOUSE, WAREHOUSE_TEST] = ["yml", "ts"].map(
@@ -101,6 +102,11 @@ describe("the library installed as a package", () => {
     const git = unhashed(filesIn(installed).map((path) => path.slice(installed.length + 1)));
     expect(git).toEqual(unhashed(packed));
     expect(git).toContain(join("dist/types/src/index.d.ts"));
+  });
+
+  it("has the manual's pages that lie beside the code", () => {
+    expect(PAGES_BESIDE_CODE).toContain("src/addons/queue/README.md");
+    expect(packed).toEqual(expect.arrayContaining(PAGES_BESIDE_CODE));
   });
 
   it("runs", () => {

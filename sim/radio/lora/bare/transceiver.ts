@@ -21,7 +21,7 @@ const ABORT_MODE = { "not-listening": MODE.asleep, "half-duplex": MODE.transmitt
 const REMEDIES = {
   frequency: "Use 150000 to 960000 kHz",
   power: "Use from −9 dBm to the node's txPower, or raise radio.txPower",
-  modulation: "Keep to the ranges in docs/guides/custom-macs.md",
+  modulation: "Keep to the ranges in docs/models/radios.md#a-bare-lora-radio",
   addresses: "LoRa has no filter: check addresses in the MAC",
 };
 

@@ -51,10 +51,10 @@ export async function encodeInThreads(
     if (outcome.status === "rejected") throw outcome.reason;
 }
 
-/** Tells of the native back end before a long encoding. Its gain was measured only for sentence models, in docs/benchmarks.md. */
+/** Tells of the native back end before a long encoding. Its gain was measured only for sentence models, in src/tools/bench/README.md. */
 export function nativeBackendNotice({ format, backend }: TextNetwork, texts: number): string | undefined {
   if (format !== "sentence" || backend === "native" || texts < LONG_ENCODING_TEXTS) return undefined;
-  return "With @tensorflow/tfjs-node, --backend native encodes about twice as fast on one core, but its bits can differ between machines (docs/guides/text-encoders.md#the-native-back-end)";
+  return "With @tensorflow/tfjs-node, --backend native encodes about twice as fast on one core, but its bits can differ between machines (src/addons/text/README.md#the-native-back-end)";
 }
 
 function countThreads({ backend }: TextNetwork, texts: number): number {

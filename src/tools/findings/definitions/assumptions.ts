@@ -31,7 +31,7 @@ const ASSUMPTIONS = {
   [OFFICE]: { "channel.environment": "office", "channel.pathLoss.shadowing": "7 dB" },
   [COLD_START]: {},
   [OUTAGES]: {},
-  // As in the idle minutes of its logs (docs/models/validation.md).
+  // As in the idle minutes of its logs (src/tools/validation/README.md).
   [CC2650]: { "radio.listening.check": "1.39 ms" },
   [CC2650_TSCH]: {},
 } as const satisfies { readonly [label: string]: Parameters };

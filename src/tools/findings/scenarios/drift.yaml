@@ -1,6 +1,6 @@
 title: Filters and alarms on a signal that drifts
 description: >
-  Six freezers, as in the guide to alarms, sleep beside their gateway. Does Resonance's filter still tie with an equal deadband,
+  Six freezers, as in the guide to faults, sleep beside their gateway. Does Resonance's filter still tie with an equal deadband,
   and how many alarms does each withhold?
 seed: drift
 duration: 2 d

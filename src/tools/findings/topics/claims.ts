@@ -54,7 +54,7 @@ const EVIDENCE: { readonly [claim: number]: (values: Values, results: Results) =
     `By our energy models, a MiniLM with ternary weights would need ${whole(chip)} times less energy on the Slim-Llama chip than one with 8-bit weights on an nRF52840, but ${whole(1 / fpga)} times more on the TeLLMe FPGA. These energies are not at equal quality. At the published threshold, MiniLM misses ${whole(roundedMissed)} % of some model-labelled changes if we round its weights to ternary, and otherwise ${whole(floatMissed)} %. At its own threshold, the rounded model [suppresses fewer repeats](meaning.md#the-encoders-on-pairs-of-texts).`,
   28: ([[bytes]]) => `We count ${count(bytes)} bytes too.`,
   29: ([[, ternary, , , recorded]]) =>
-    `[Recorded states of gpt2](../guides/language-models.md#send-real-hidden-states) still take ${count(Math.round(recorded))} bytes. Synthetic values with only three levels take ${count(Math.round(ternary))} bytes.`,
+    `[Recorded states of gpt2](../../src/addons/language-models/README.md#send-real-hidden-states) still take ${count(Math.round(recorded))} bytes. Synthetic values with only three levels take ${count(Math.round(ternary))} bytes.`,
   42: ([[, named]]) =>
     `The cloud must decrypt what it computes on, and can then recover 90 % of the tokens from gpt2's middle layer.† A secret rotation does not help: an observer that knows 30 texts with their vectors can pick ${whole(named)} % of the other messages from a list of candidates (Universal Sentence Encoder).`,
   48: ([, [same, unrelated, after]]) =>
@@ -116,7 +116,7 @@ From the V-Frames' road map, [\`latent-stream\`](../reference/settings.md#latent
 ## Where the figures come from
 
 - \`npm run claims\` tests all these claims, and gives their sources and intervals. Its page also has the command for each published feature, or the reason why there is none. It takes several minutes, and downloads MiniLM once.
-- \`npm run findings -- vector-anchors word-anchors\` measures E5 and MPNet, on the [native back end](../guides/text-encoders.md#the-native-back-end).
+- \`npm run findings -- vector-anchors word-anchors\` measures E5 and MPNet, on the [native back end](../../src/addons/text/README.md#the-native-back-end).
 - † We ran the published \`quick_demo.py\` at commit \`08bc97c\`. It counts ${DEMO_PERCENT} %, and then prints 67 % as fixed text.
 - † In PyTorch, we fitted a ridge regression from gpt2's states after layer 6 to its token embeddings, on 5,120 tokens. We tested it on 1,024 tokens of other sentences, from the STS Benchmark; guessing gives 5 %. Results for large models are not known.`,
     limits: [

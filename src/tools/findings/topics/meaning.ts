@@ -240,14 +240,14 @@ function write(results: Results): TopicContent {
     advice: `**Meaning pays where people report one incident in different words, messages are costly, and the encoder is small.** On people's texts, a small encoder sends ${gain("sentRatio")} fewer messages than a filter that compares spelling. That saves ${gain("energyRatio")} of the node's energy on LoRa, and under 1 % on IEEE 802.15.4.
 The sentence model MiniLM sends fewer messages still, but does not repay its energy. **On two machines' logs, no model does better than comparing the spelling.**`,
     evidence: [
-      `In ${scenarioLink(bank)}, one sleeping nRF52840 sends texts to its gateway. All filters *mask* a text: they ignore its words with digits. The simplest filter drops only *masked repeats*, which are rare among people's texts. The others use an [encoder](../guides/text-encoders.md): *letter-grams* compare spelling, and the *distilled table* holds a vector for each word piece, learnt from MiniLM. Brackets and bands are 95 % intervals.`,
+      `In ${scenarioLink(bank)}, one sleeping nRF52840 sends texts to its gateway. All filters *mask* a text: they ignore its words with digits. The simplest filter drops only *masked repeats*, which are rare among people's texts. The others use an [encoder](../guides/texts.md#choose-an-encoder): *letter-grams* compare spelling, and the *distilled table* holds a vector for each word piece, learnt from MiniLM. Brackets and bands are 95 % intervals.`,
       renderEncoders(bank),
       renderPeople(bank),
       renderMachines(results),
       renderBestCase(results),
     ].join("\n\n"),
     limits: [
-      "The result for real incident reports is not known; [a guide](../guides/message-logs.md) tests your own log.",
+      "The result for real incident reports is not known; [a guide](../guides/texts.md) tests your own log.",
       "The encoders do not miss exactly the same share of the incidents. One that misses more owes a part of its saving to that.",
       "The distilled table was trained on other queries on the same topics, and MiniLM's training may have included these texts.",
       "The machines' alarms are told apart by their wording or kind, which favours masking.",

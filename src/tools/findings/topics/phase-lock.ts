@@ -90,7 +90,7 @@ Nodes can use the lock much earlier, once they are within the guard time. That t
       `Time stamps are exact here, so figures below ${whole(TICK_JITTER_US)} µs are ideal. A real 32 kHz timer adds that much jitter to both locks.`,
       "More hops and rarer beacons slow both locks down, as [the tunnel](../findings-data.md#phase-locking-against-ftsp) shows. At the lowest strength, the jitter can still be falling after 8 h.",
       "With wandering clocks, the jitter is close to 50 µs, so their settling times differ widely between seeds.",
-      "The rule by which coupled nodes agree on a clock rate is [ours](../reference/resonance.md#gaining-and-keeping-the-lock), and so is the model of wandering clocks.",
+      "The rule by which coupled nodes agree on a clock rate is [ours](../models/resonance.md#gaining-and-keeping-the-lock), and so is the model of wandering clocks.",
     ],
     statements: {
       "the jitter is less at 0.5 and 1 than at lower strengths": CLOCKS.every((clocks) =>

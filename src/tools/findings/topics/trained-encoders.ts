@@ -1,4 +1,4 @@
-/** docs/findings/trained-encoders.md, and the table of accuracies in docs/models/trained-encoders.md. */
+/** docs/findings/trained-encoders.md, and the table of accuracies in src/addons/recordings/README.md. */
 import { formatShare } from "../../../../models/base/number-format.ts";
 import { SEARCH_SCATTER } from "../../../study/conclusion/index.ts";
 import { conclusionTable, describeOutcome } from "../conclusion-table.ts";
@@ -70,7 +70,7 @@ function write(results: Results): TopicContent {
   return {
     advice: `**If the receiver needs only the state, classify on the node and send a label.** A small classifier on hand-made features is enough: its labels won or tied in every case and training.
 If the receiver needs more, send features, and try an encoder's vectors where messages are costly or features change often.`,
-    evidence: `A node can send hand-made features, the vector of a [trained encoder](../models/trained-encoders.md), or a label that it computes from either. It sends over one hop whenever the value changes, and its filter is tuned for the longest life at the required accuracy.
+    evidence: `A node can send hand-made features, the vector of a [trained encoder](../../src/addons/recordings/README.md#trained-encoders), or a label that it computes from either. It sends over one hop whenever the value changes, and its filter is tuned for the longest life at the required accuracy.
 The table divides each lifetime by that of sending features. Ranges span ${studiesOf("hapt").length} trainings. The bearings are synthetic, while HAPT and SKAB are recordings, sent over IEEE 802.15.4.
 
 ${table(["Signal", "Required accuracy", "Feature labels", "Encoder labels", "Vectors"], rows)}
@@ -79,8 +79,8 @@ An encoder computes on every window in order to send fewer messages, so it loses
     limits: [
       `A label answers only the question that the node was trained for. The accuracy is over all windows: on SKAB, no method recognises more than ${formatShare(skabRecall)} of the windows of its hardest state.`,
       "The results come from the machines or people on which the filters were tuned. With 48 more bearings, features and vectors both need finer filters, so leave a margin.",
-      "On HAPT, neither vectors nor features lead: they differ by less than the [scatter of the search](../guides/tuning.md#how-far-to-trust-it) that tuned them.",
-      "SKAB's encoder has float weights, which we chose after ternary ones [missed the features' accuracy](../models/trained-encoders.md#training). That favours the encoder.",
+      "On HAPT, neither vectors nor features lead: they differ by less than the [scatter of the search](../guides/comparison.md#how-far-to-trust-it) that tuned them.",
+      "SKAB's encoder has float weights, which we chose after ternary ones [missed the features' accuracy](../../src/addons/recordings/README.md#training). That favours the encoder.",
     ],
     credits:
       "HAPT (doi:10.24432/C54G7M) was labelled by J. Reyes-Ortiz, D. Anguita, L. Oneto, X. Parra and colleagues, and SKAB (doi:10.34740/KAGGLE/DSV/1693952) by I. Katser and V. Kozitsin. Neither is included.",

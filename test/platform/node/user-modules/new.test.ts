@@ -13,7 +13,7 @@ import { calledIn } from "../../../cli/call.ts";
 import { CODEC_FILTER, projects, SCENARIO } from "./project.ts";
 
 const project = projects();
-const [[MANUAL_PROTOCOL], [, , , , MANUAL_PROGRAM]] = ["custom-protocols", "library"].map((guide) =>
+const [[MANUAL_PROTOCOL], [, , , , , MANUAL_PROGRAM]] = ["custom-protocols", "testing"].map((guide) =>
   Array.from(
     readFileSync(join(root, `docs/guides/${guide}.md`), "utf8").matchAll(/```ts\n(.*?)```/gs),
     ([, code]) => code,

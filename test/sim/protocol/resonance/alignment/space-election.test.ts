@@ -1,4 +1,4 @@
-// How long a node without a space waits before it introduces its own (docs/reference/resonance.md, "Without a gateway").
+// How long a node without a space waits before it introduces its own (docs/models/resonance.md, "Without a gateway").
 import { expect, it } from "vitest";
 import { encodeAdvertisement, SpaceElection } from "../../../../../sim/protocol/resonance/alignment/space-election.ts";
 import { EPOCH_US, FakeHost } from "../../../../support/fake-host.ts";

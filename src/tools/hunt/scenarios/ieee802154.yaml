@@ -25,7 +25,8 @@ protocols:
   resonance-por: { threshold: 0.1 }
   por: { radio: { listening: { kind: lpl, phase: independent } } }
 sweep:
-  radio.listening: [{ kind: lpl, phase: independent, afterCorruptCopy: listen }, { kind: lpl, phase: steered }, always-on]
+  radio.listening:
+    [{ kind: lpl, phase: independent, afterCorruptCopy: listen }, { kind: lpl, phase: steered }, always-on]
   nodes.placement: [{ kind: grid, spacing: 25 m }, { kind: line, spacing: 40 m }]
   routing: [known, rpl]
   security: [none, link, tls]

@@ -16,7 +16,14 @@ protocols:
   coap: { payload: compact }
   send-all:
   resonance: { threshold: 0.1, route: flood, vector: trit5 }
-  meshtastic-roles: { kind: meshtastic, report: { interval: 2 min }, publicChannel: false, roles: { routerLate: 30 %, sensor: 30 % }, powerSaving: true }
+  meshtastic-roles:
+    {
+      kind: meshtastic,
+      report: { interval: 2 min },
+      publicChannel: false,
+      roles: { routerLate: 30 %, sensor: 30 % },
+      powerSaving: true,
+    }
 sweep:
   radio.preset: [ShortFast, MediumFast]
   nodes.placement.spacing: [600 m, 2 km]

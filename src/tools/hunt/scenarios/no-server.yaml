@@ -10,7 +10,8 @@ audience: { who: all, tolerance: 6, alarm: { outside: [40, 60] }, grace: 1 min }
 reporting: { silence: 2 min }
 protocols:
   bare: { kind: resonance, threshold: 0.1, ttl: 8, alignment: { anchors: 32, frame: 100 B } }
-  stack: { kind: resonance, threshold: 0.1, ttl: 8, alignment: { anchors: 32, frame: 100 B }, framing: v-frame, phase: {} }
+  stack:
+    { kind: resonance, threshold: 0.1, ttl: 8, alignment: { anchors: 32, frame: 100 B }, framing: v-frame, phase: {} }
 sweep:
   topology.kind: [line, ring, complete]
   topology.medium: [point-to-point, broadcast]

@@ -41,6 +41,8 @@ const INVALID_OPTIONS: readonly (readonly [bench: string, args: readonly string[
   ["campus", ["--nodes", "100,many"], "--nodes: found many, expected a whole number of at least 1."],
   ["campus", ["--protocol", "ftp"], "--protocol: found ftp, expected mqtt or "],
   ["life", ["--only", "moon"], "--only: found moon, expected line or "],
+  ["ns3", ["--prefix", "nowhere"], "--prefix: found no ns-3 under "],
+  ["ns3", ["--only", "wifi"], "--only: found wifi"],
   ["observing", ["--scenario", "nowhere"], "--scenario: found nowhere, expected line-of-ten or "],
   ["observing", ["--protocol", "ftp"], "--protocol: found ftp, expected mqtt or "],
   ["errors", ["--studies", "0"], "--studies: found 0, expected a whole number of at least 1."],

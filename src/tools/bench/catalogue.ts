@@ -14,6 +14,7 @@ export const BENCHMARKS: { readonly [name: string]: Benchmark } = {
   ieee802154: { summary: "an IEEE 802.15.4 grid, as compared with ns-3" },
   life: { summary: "followed lives against direct simulation", runsFromSource: true },
   "many-cores": { summary: "sweeps on simulated cores, from recorded job times", runsFromSource: true },
+  ns3: { summary: "speed and results against an installed ns-3", runsFromSource: true },
   observing: { summary: "overhead of tracing and profiling" },
   phold: { summary: "the event queue" },
   programs: { summary: "MQTT.js against the built-in MQTT", runsFromSource: true },

@@ -4,7 +4,6 @@
  * With `--tsch-sim`, a copy of TSCH-Sim, each round alternates with it on the same Node.js.
  * Prints a line of JSON for each round, which is also the seed.
  */
-import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -13,6 +12,7 @@ import { temporaryFolder } from "../../bundle/folders.ts";
 import type { RunResult } from "../../run/result/result.ts";
 import { root } from "../project.ts";
 import { numberOf, optionsOf, refuse } from "./options.ts";
+import { timeProgram } from "./time-program.ts";
 import { EDGE_FILE, edgeListText, RESULTS_FOLDER, scenarioText, type TschGrid, tschSimConfig } from "./tsch-grid.ts";
 
 const values = optionsOf({
@@ -36,23 +36,6 @@ interface Work {
   readonly peakMb: number;
   readonly frames: number;
   readonly deliveryRatio: number | null;
-}
-
-/** Makes a process write its use of resources to its fourth descriptor, since Node.js does not report a child's. */
-const REPORT_USAGE = `import { writeSync } from "node:fs";
-import { isMainThread } from "node:worker_threads";
-if (isMainThread) process.on("exit", () => writeSync(3, JSON.stringify(process.resourceUsage())));`;
-
-function timeProgram(...words: string[]): Pick<Work, "cpuS" | "peakMb"> & { readonly stdout: string } {
-  const preload = `data:text/javascript,${encodeURIComponent(REPORT_USAGE)}`;
-  const { status, stdout, output } = spawnSync(process.execPath, ["--import", preload, ...words], {
-    stdio: ["ignore", "pipe", "inherit", "pipe"],
-    encoding: "utf8",
-    maxBuffer: Infinity,
-  });
-  if (status !== 0) throw new Error(`${words[0]} failed:\n${stdout}`);
-  const { userCPUTime, systemCPUTime, maxRSS }: NodeJS.ResourceUsage = JSON.parse(output[3]!);
-  return { cpuS: (userCPUTime + systemCPUTime) / 1e6, peakMb: Math.round(maxRSS / 1024), stdout };
 }
 
 const folder = temporaryFolder(join(tmpdir(), "resonance-tsch-"));

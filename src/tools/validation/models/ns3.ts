@@ -1,11 +1,11 @@
-/** UDP and TCP over 6LoWPAN and CSMA-CA, against ns-3's own stack, radio and channel. */
+/** UDP and TCP over 6LoWPAN and CSMA-CA, against ns-3's own stack, radio and channel. `npm run bench -- ns3 --only stack` repeats its figures. */
 
 import { meanOf } from "../../../../models/base/sums.ts";
 import { cited, once, type PublishedModel, type PublishedRow } from "../published.ts";
 import { simulated } from "../simulated.ts";
 
-const SEEDS = ["s0", "s1", "s2"];
-const WARMUP_S = 120;
+export const SEEDS = ["s0", "s1", "s2"];
+export const WARMUP_S = 120;
 
 /** The radio and the channel have ns-3's defaults. ns-3 sends the headers of MQTT-SN and MQTT as payload. */
 const SCENARIO = `
@@ -28,25 +28,29 @@ const LINE: Points = [70, 140, 210, 280].map((xM) => [xM, 0]);
 /** What ns-3 gave, and why ours differs where it does. */
 type Reference = readonly [pdrPercent: string, medianMs: string, reason?: string];
 
+type Transport = "UDP" | "TCP";
+
 interface Site {
   readonly name: string;
   readonly points: Points;
   readonly sizeBytes: number;
-  /** The mean time between a node's messages. Default: 5. */
-  readonly gapS?: number;
-  /** The share of all frames that is lost. Default: 0. */
-  readonly lossPercent?: number;
+  /** The mean time between a node's messages. */
+  readonly gapS: number;
+  /** The share of all frames that is lost. */
+  readonly lossPercent: number;
   readonly UDP: Reference;
   readonly TCP: Reference;
 }
 
 const ONE_SEGMENT = "our TCP has one segment in flight, as uIP has, and ns-3's a whole window";
-const NO_RECONNECTION = "one seed of ns-3 loses one sender's share, and its program does not reconnect as MQTT does";
 const FOURTH_FRAGMENT = "ns-3's longer headers take a fourth fragment";
 
-const SITES: readonly Site[] = [
-  { name: "star", points: star(10), sizeBytes: 40, UDP: ["100.0", "4.0"], TCP: ["100.0", "4.5"] },
+const QUIET = { gapS: 5, lossPercent: 0 };
+
+export const SITES: readonly Site[] = [
+  { ...QUIET, name: "star", points: star(10), sizeBytes: 40, UDP: ["100.0", "4.0"], TCP: ["100.0", "4.5"] },
   {
+    ...QUIET,
     name: "star, 40 % loss",
     points: star(10),
     sizeBytes: 40,
@@ -55,6 +59,7 @@ const SITES: readonly Site[] = [
     TCP: ["100.0", "5.2"],
   },
   {
+    ...QUIET,
     name: "star, 60 % loss",
     points: star(10),
     sizeBytes: 40,
@@ -63,6 +68,7 @@ const SITES: readonly Site[] = [
     TCP: ["97.8", "12.1"],
   },
   {
+    ...QUIET,
     name: "busy star",
     points: star(10),
     sizeBytes: 40,
@@ -71,6 +77,7 @@ const SITES: readonly Site[] = [
     TCP: ["100.0", "10.0", ONE_SEGMENT],
   },
   {
+    ...QUIET,
     name: "busy wide star",
     points: star(45),
     sizeBytes: 40,
@@ -79,6 +86,7 @@ const SITES: readonly Site[] = [
     TCP: ["100.0", "8.3", ONE_SEGMENT],
   },
   {
+    ...QUIET,
     name: "star, fragments",
     points: star(10),
     sizeBytes: 300,
@@ -86,6 +94,7 @@ const SITES: readonly Site[] = [
     TCP: ["100.0", "23.0"],
   },
   {
+    ...QUIET,
     name: "star, fragments, 30 % loss",
     points: star(10),
     sizeBytes: 300,
@@ -94,6 +103,7 @@ const SITES: readonly Site[] = [
     TCP: ["100.0", "43.0"],
   },
   {
+    ...QUIET,
     name: "busy star, fragments",
     points: star(10),
     sizeBytes: 300,
@@ -101,16 +111,17 @@ const SITES: readonly Site[] = [
     UDP: ["92.4", "23.8", FOURTH_FRAGMENT],
     TCP: ["100.0", "172", ONE_SEGMENT],
   },
-  { name: "line", points: LINE, sizeBytes: 40, UDP: ["100.0", "11.4"], TCP: ["100.0", "13.0"] },
+  { ...QUIET, name: "line", points: LINE, sizeBytes: 40, UDP: ["100.0", "11.2"], TCP: ["100.0", "13.1"] },
   {
+    ...QUIET,
     name: "line, 30 % loss",
     points: LINE,
     sizeBytes: 40,
     lossPercent: 30,
-    UDP: ["97.2", "16.8"],
-    TCP: ["91.8", "18.1", NO_RECONNECTION],
+    UDP: ["97.9", "15.8"],
+    TCP: ["100.0", "18.8"],
   },
-  { name: "line, fragments", points: LINE, sizeBytes: 300, UDP: ["98.4", "64.7"], TCP: ["100.0", "67.4"] },
+  { ...QUIET, name: "line, fragments", points: LINE, sizeBytes: 300, UDP: ["98.7", "64.7"], TCP: ["100.0", "67.5"] },
 ];
 
 /** A run lasts for this many mean gaps, and for at least 20 s, as in ns-3. */
@@ -119,24 +130,38 @@ const SHORTEST_S = 20;
 
 const ns3 = (unit: string) => cited("Own runs of ns-3 3.37: lr-wpan, sixlowpan and internet", unit);
 
-function rowsOf(site: Site): PublishedRow[] {
-  const { name, points, sizeBytes, gapS = 5, lossPercent = 0 } = site;
+export const measuredSecondsOf = ({ gapS }: Site): number => Math.max(SHORTEST_S, GAPS * gapS);
+
+/** Returns our means over the seeds for each transport. The site is simulated on the first call. */
+export function simulateSite(
+  site: Site,
+): (transport: Transport) => { readonly pdrPercent: number; readonly medianMs: number } {
+  const { points, sizeBytes, gapS, lossPercent } = site;
   const places = points.map(([xM, yM]) => `[${xM.toFixed(3)} m, ${yM.toFixed(3)} m]`);
   const set = [
-    `duration=${WARMUP_S + Math.max(SHORTEST_S, GAPS * gapS)} s`,
+    `duration=${WARMUP_S + measuredSecondsOf(site)} s`,
     `nodes={ count: ${points.length}, placement: { kind: points, nodes: [${places}], gateways: [[0 m, 0 m]] } }`,
     `traffic={ kind: poisson, every: ${gapS} s, size: ${sizeBytes} B }`,
     `channel.loss=${lossPercent} %`,
   ];
   const runs = once(() => SEEDS.map((seed) => simulated(SCENARIO, [...set, `seed=${seed}`]).protocols));
+  return (transport) => {
+    const all = runs().map((protocols) => protocols[transport].metrics);
+    return {
+      pdrPercent: meanOf(all.map((metrics) => 100 * metrics.settledDeliveryRatio!)),
+      medianMs: meanOf(all.map((metrics) => 1000 * metrics.latencyS!.p50)),
+    };
+  };
+}
+
+function rowsOf(site: Site): PublishedRow[] {
+  const ours = simulateSite(site);
   return (["UDP", "TCP"] as const).flatMap((transport) => {
     const [pdrPercent, medianMs, reason] = site[transport];
-    const all = () => runs().map((protocols) => protocols[transport].metrics);
-    const ourPdr = () => meanOf(all().map((metrics) => 100 * metrics.settledDeliveryRatio!));
-    const ourMedianMs = () => meanOf(all().map((metrics) => 1000 * metrics.latencyS!.p50));
+    const subject = `${site.name}: ${transport}'s`;
     return [
-      ns3("%")(`${name}: ${transport}'s PDR`, pdrPercent, "measured", ourPdr, reason),
-      ns3("ms")(`${name}: ${transport}'s median latency`, medianMs, "measured", ourMedianMs, reason),
+      ns3("%")(`${subject} PDR`, pdrPercent, "measured", () => ours(transport).pdrPercent, reason),
+      ns3("ms")(`${subject} median latency`, medianMs, "measured", () => ours(transport).medianMs, reason),
     ];
   });
 }

@@ -9,9 +9,11 @@ import gifenc from "gifenc";
 import type { Page } from "playwright-core";
 import { launch } from "./chromium.ts";
 
+/** The first four rows of the README's table. A report starts with only the two that its conclusion names. */
+const PROTOCOLS = ["mqtt", "mqtt-deadband", "mqtt-sn", "resonance-tree"];
 /** Simulated time in which several machines fail. */
 const FROM_S = 96;
-const UNTIL_S = 216;
+const UNTIL_S = 180;
 /** Slow enough to see messages in transit. */
 const SPEED = "10 ×";
 const PICTURE_S = 1.2;
@@ -28,6 +30,9 @@ const SAME = COLOURS;
 /** Opens the animation, and waits until the simulation is complete. */
 async function open(page: Page, file: string): Promise<void> {
   await page.goto(pathToFileURL(file).href);
+  await page.locator("#live-data").evaluate((data, protocols) => {
+    data.textContent = JSON.stringify({ ...JSON.parse(data.textContent), protocols });
+  }, PROTOCOLS);
   await page.getByRole("button", { name: "Watch the network" }).click();
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByLabel("Speed").selectOption(SPEED);
@@ -86,7 +91,7 @@ const [file, picture] = process.argv.slice(2);
 if (file === undefined || picture === undefined) throw new Error("usage: animation-gif.ts PAGE PICTURE");
 const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: { width: WIDTH, height: 900 }, colorScheme: "light" });
+  const page = await browser.newPage({ viewport: { width: WIDTH, height: 1400 }, colorScheme: "light" });
   await open(page, file);
   const pngs: Uint8Array[] = [];
   for await (const png of pictures(page)) pngs.push(png);

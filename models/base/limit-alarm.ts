@@ -7,8 +7,14 @@ export interface LevelLimits {
   readonly hysteresis?: number;
 }
 
-/** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */
-export type AlarmLimits = LevelLimits | { readonly change: number; readonly withinUs: number };
+/** An alarm on a change of `change` within `withinUs`. It ends once the change is over `hysteresis` smaller; default: 0. */
+export interface RateLimits {
+  readonly change: number;
+  readonly withinUs: number;
+  readonly hysteresis?: number;
+}
+
+export type AlarmLimits = LevelLimits | RateLimits;
 
 /** Whether a reading is in alarm, given whether the previous one was. NaN is no alarm. */
 export function isInAlarm(value: number, { low, high, hysteresis = 0 }: LevelLimits, wasInAlarm: boolean): boolean {

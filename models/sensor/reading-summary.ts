@@ -1,7 +1,7 @@
 /** What a sensor's readings are like, as far as an encoder's range and an alarm's hysteresis follow from that. */
 
 import { exceedsDeadband } from "../base/encoder.ts";
-import { isInAlarm, type LevelLimits } from "../base/limit-alarm.ts";
+import { type AlarmLimits, isInAlarm, type LevelLimits } from "../base/limit-alarm.ts";
 import { sumBy } from "../base/sums.ts";
 
 /** Values are in the sensor's unit. */
@@ -150,7 +150,9 @@ export function coveringRange(
 }
 
 /** The noise band, but at most half of the way from a limit to the usual reading, so that an alarm ends when all is normal. */
-export function hysteresisFor(summary: ReadingSummary, limits: LevelLimits): number {
+export function hysteresisFor(summary: ReadingSummary, limits: AlarmLimits): number {
+  // For a rate, no change is normal.
+  if ("change" in limits) return Number(Math.min(summary.noiseBand, limits.change / 2).toPrecision(2));
   const usual = summary.usualReading(limits);
   if (usual === undefined) return 0;
   return Number(Math.min(summary.noiseBand, (usual - limits.low) / 2, (limits.high - usual) / 2).toPrecision(2));

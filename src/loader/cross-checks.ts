@@ -250,10 +250,6 @@ function checkOtherSensors({ otherSensors }: FreeSettings): InvalidSetting[] {
 function checkRule(alarm: unknown, path: SettingPath): InvalidSetting[] {
   if (!isSettings(alarm)) return [];
   const rules = ALARM_RULES.filter((rule) => Object.hasOwn(alarm, rule));
-  if (rules.includes("rate") && Object.hasOwn(alarm, "hysteresis")) {
-    const expected = "a hysteresis only with outside, above or below";
-    return [{ path: [...path, "hysteresis"], about: "key", found: "one with rate", expected, hint: "remove it" }];
-  }
   if (rules.length === 1) return [];
   const found = rules.length === 0 ? "no rule" : rules.join(" and ");
   return [{ path, about: "value", found, expected: "exactly one of outside, above, below, rate" }];
@@ -326,18 +322,21 @@ function checkSensor(decoded: DecodedScenario): InvalidSetting[] {
   return [{ path: ["sensor"], about: "value", found: "nothing", expected: "a sensor", cause, answers }];
 }
 
-/** An alarm ends only at a reading that lies the hysteresis inside both limits. */
-function checkHysteresis({ audience }: DecodedScenario): InvalidSetting[] {
-  if (typeof audience !== "object") return [];
+/** An alarm ends only at a reading that lies the hysteresis inside both limits, or at a change that is the hysteresis below its limit. */
+function checkHysteresis({ audience, otherSensors = [] }: DecodedScenario): InvalidSetting[] {
+  const ofAudience = typeof audience === "object" ? audience : undefined;
   const owners = [
-    { ...audience, path: ["audience"] },
-    ...(audience.perNode ?? []).map((entry, i) => ({ ...entry, path: ["audience", "perNode", i] })),
+    { alarm: ofAudience?.alarm, path: ["audience"] },
+    ...(ofAudience?.perNode ?? []).map(({ alarm }, i) => ({ alarm, path: ["audience", "perNode", i] })),
+    ...otherSensors.map(({ alarm }, i) => ({ alarm, path: ["otherSensors", i] })),
   ];
   return owners.flatMap(({ alarm, path }): InvalidSetting[] => {
-    if (!alarm?.outside || !alarm.hysteresis) return [];
-    const halfBand = (alarm.outside[1] - alarm.outside[0]) / 2;
-    const expected = `less than ${Number(halfBand.toPrecision(6))}, half the distance between the limits, or no alarm could end`;
-    return alarm.hysteresis < halfBand ? [] : [{ path: [...path, "alarm", "hysteresis"], about: "value", expected }];
+    if (!alarm?.hysteresis) return [];
+    const [limit, meaning] = alarm.outside
+      ? [(alarm.outside[1] - alarm.outside[0]) / 2, "half the distance between the limits"]
+      : [alarm.rate?.change ?? Infinity, "the change"];
+    const expected = `less than ${Number(limit.toPrecision(6))}, ${meaning}, or no alarm could end`;
+    return alarm.hysteresis < limit ? [] : [{ path: [...path, "alarm", "hysteresis"], about: "value", expected }];
   });
 }
 

@@ -31,6 +31,8 @@ export function levelLimitsOf(rule: AudienceSettings["alarm"]): LevelLimits | un
 
 /** A rule as the nodes are configured with it. */
 export function toAlarmLimits(rule: AudienceSettings["alarm"]): AlarmLimits | undefined {
-  if (rule?.rate !== undefined) return { change: rule.rate.change, withinUs: rule.rate.within };
-  return rule && { ...levelLimitsOf(rule)!, ...(rule.hysteresis && { hysteresis: rule.hysteresis }) };
+  if (rule === undefined) return undefined;
+  const { rate, hysteresis } = rule;
+  const limits = rate ? { change: rate.change, withinUs: rate.within } : levelLimitsOf(rule)!;
+  return { ...limits, ...(hysteresis && { hysteresis }) };
 }

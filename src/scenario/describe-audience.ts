@@ -36,7 +36,7 @@ export const alarmSetting = setting({
       },
     },
     hysteresis: quantity("sensor", {
-      doc: "An alarm lasts until the reading is this far back inside its limit, so that noise at the limit does not split it. Not with rate. Left out: the size of the sensor's noise, but at most half of the way back to the usual reading.",
+      doc: "An alarm lasts until the reading, or with rate its change, is this far back inside its limit, so that noise at the limit does not split it. Left out: the size of the sensor's noise, but at most half of the way back to the usual reading, or half of the change.",
       minimum: 0,
       optional: true,
     }),

@@ -27,8 +27,7 @@ export class AlarmWatch {
     this.#joint = joint;
     this.#latestUntilUs = state[0];
     this.#reportedUntilUs = state[1] ?? undefined;
-    if ("change" in limits)
-      this.#rateAlarm = new RateOfChangeAlarm(limits.change, limits.withinUs, state[2] ?? undefined);
+    if ("change" in limits) this.#rateAlarm = new RateOfChangeAlarm(limits, state[2] ?? undefined);
   }
 
   get isUnreported(): boolean {

@@ -3,19 +3,19 @@
  * page's controls vary in a scenario that has already loaded.
  */
 
-import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
+import type { AlarmLimits } from "../../../models/base/limit-alarm.ts";
 import type { ReadingSummary } from "../../../models/sensor/reading-summary.ts";
 import { concernsAlarms } from "../../run/metrics/registry.ts";
 import { setsFilter } from "../../scenario/protocol-profile.ts";
 import type { Row } from "../row.ts";
 import { answer, type Site } from "../site.ts";
-import { levelAlarms } from "./level-alarms.ts";
+import { siteAlarms } from "./site-alarms.ts";
 
 const PATH = ["reporting", "crossings"];
 
 export function askCrossings(site: Site): void {
   if (!site.isOpen(PATH) || !site.rows.some((row) => hasOpenFilter(site, row))) return;
-  const isAtStake = levelAlarms(site).some(({ limits, summaries }) =>
+  const isAtStake = siteAlarms(site).some(({ limits, summaries }) =>
     summaries.some((summary) => creepsAcross(summary, limits)),
   );
   if (!isAtStake) return;
@@ -42,7 +42,8 @@ function hasOpenFilter(site: Site, row: Row): boolean {
 }
 
 /** Whether the readings pass a limit, and some lie in the last half of the way to it. Our choice: the others jump across it. */
-function creepsAcross(summary: ReadingSummary, limits: LevelLimits): boolean {
+function creepsAcross(summary: ReadingSummary, limits: AlarmLimits): boolean {
+  if ("change" in limits) return false;
   const usual = summary.usualReading(limits);
   if (usual === undefined) return false;
   const { low, high } = limits;

@@ -145,4 +145,33 @@ describe("a rate-of-change alarm", () => {
       expect([...intervals.startUs.values()]).toEqual(starts);
     }
   });
+
+  const intervalsOf = (rule, rows) => {
+    const intervals = new AlarmIntervals(rule);
+    for (const [t, value] of rows) intervals.step(t, value);
+    intervals.end(signal.length);
+    return [[...intervals.startUs.values()], [...intervals.endUs.values()]];
+  };
+
+  it("lasts until the change is the hysteresis below its limit, with or without rows that repeat a value", () => {
+    const held = signal.map((_, t) => signal[t - (t % 7)]);
+    const rate = { change: 19, within: 40 };
+    const edges = [[], []];
+    let isOn = false;
+    for (const [t, value] of held.entries()) {
+      const limit = isOn ? 14 : 19;
+      const isAlarm = held.slice(Math.max(0, t - 40), t).some((before) => Math.abs(before - value) >= limit);
+      if (isAlarm !== isOn) edges[isAlarm ? 0 : 1].push(t);
+      isOn = isAlarm;
+    }
+    if (isOn) edges[1].push(held.length);
+    const changes = [...held.entries()].filter(([t, value]) => value !== held[t - 1]);
+    expect(intervalsOf({ rate, hysteresis: 5 }, held.entries())).toEqual(edges);
+    expect(intervalsOf({ rate, hysteresis: 5 }, changes)).toEqual(edges);
+    expect(intervalsOf({ rate }, changes)[0].length).toBeGreaterThan(edges[0].length);
+  });
+
+  it("counts a change of exactly its limit", () => {
+    expect(intervalsOf({ rate: { change: 0.3, within: 5 } }, [20.1, 20.4].entries())).toEqual([[1], [6]]);
+  });
 });

@@ -1,19 +1,19 @@
-/** Lists a site's alarms on a level, each with the readings that it watches. */
+/** Lists a site's alarms, each with the readings that it watches. */
 
-import type { LevelLimits } from "../../../models/base/limit-alarm.ts";
+import type { AlarmLimits } from "../../../models/base/limit-alarm.ts";
 import type { ReadingSummary } from "../../../models/sensor/reading-summary.ts";
-import { levelLimitsOf } from "../../scenario/alarms.ts";
+import { toAlarmLimits } from "../../scenario/alarms.ts";
 import type { SettingPath } from "../../scenario/value-error.ts";
 import type { Site } from "../site.ts";
 
-export interface LevelAlarm {
+export interface SiteAlarm {
   readonly path: SettingPath;
-  readonly limits: LevelLimits;
+  readonly limits: AlarmLimits;
   readonly summaries: readonly ReadingSummary[];
   readonly unit: string | undefined;
 }
 
-export function levelAlarms(site: Site): LevelAlarm[] {
+export function siteAlarms(site: Site): SiteAlarm[] {
   const { audience } = site.settings;
   const ofFirst = { unit: site.unit, sensors: site.facts };
   const owners = [
@@ -33,7 +33,7 @@ export function levelAlarms(site: Site): LevelAlarm[] {
     })),
   ];
   return owners.flatMap(({ path, alarm, node, sensors, unit }) => {
-    const limits = levelLimitsOf(alarm);
+    const limits = toAlarmLimits(alarm);
     if (limits === undefined) return [];
     return {
       path: [...path, "alarm"],

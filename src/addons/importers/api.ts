@@ -14,7 +14,7 @@ export {
   summarizeLog,
   timeKind,
 } from "./log/log-summary.ts";
-export { formatQuestion, OpenQuestionsError } from "./log/open-questions.ts";
+export { formatQuestions, OpenQuestionsError } from "./log/open-questions.ts";
 export type { DetectedTextLog } from "./log/read-messages.ts";
 export type { DetectedLog } from "./log/read-readings.ts";
 export {

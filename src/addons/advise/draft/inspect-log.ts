@@ -18,7 +18,7 @@ import {
   formatAlarmPrompt,
   formatLogSummary,
   formatLogTime,
-  formatQuestion,
+  formatQuestions,
   formatValueColumns,
   inspectTextLog,
   type LogHints,
@@ -107,7 +107,7 @@ function inspectOpenLog(path: string, questions: readonly ColumnQuestion[]): Ins
   const file = baseName(path);
   const diagnostics = checkLogEncoding(openLog(path), file);
   const undecided = questions.map(({ flag, text, choices }) => ({ flag: `--${flag}`, message: text, choices }));
-  const lines = questions.flatMap((question) => formatQuestion(question).split("\n"));
+  const lines = formatQuestions(questions).flatMap((text) => text.split("\n"));
   const headline = [`${printable(file)} can be read in several ways. Repeat the command with your answers.`];
   const answer = createAnswer({ headline, sections: [listing("undecided", "", lines)] });
   return { data: { file, undecided, diagnostics }, answer, warnings: diagnostics.map(diagnosticText) };

@@ -2,6 +2,7 @@
 
 import { SettingError } from "../../../../models/base/setting-error.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
+import { joinList } from "../../../../models/base/text-format.ts";
 import { BETWEEN_ROWS_ANSWERS } from "../../../../models/sensor/between-rows.ts";
 import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
 import type { ColumnQuestion } from "../../../input/log/column-question.ts";
@@ -83,11 +84,27 @@ function mergeTrials(
       for (const trial of alike) covered.add(trial);
       const [{ answers, question }] = alike;
       const given = flags.map((flag) => [flag, answers[flag]!] as const);
-      const words = given.map(([flag, answer]) => shellCommand(`--${flag}`, answer)).join(" ");
-      const condition = words && { text: `Only with ${words}: ${GENERAL_TEXT}`, onlyWith: Object.fromEntries(given) };
+      const onlyWith = Object.fromEntries(given);
+      const condition = given.length > 0 && { text: wordQuestion([onlyWith]), onlyWith };
       merged.push({ ...question!, text: GENERAL_TEXT, ...condition });
     }
   return merged;
+}
+
+/** For a printed list of questions: those on the pauses become one, which names all its conditions. */
+export function joinBetweenRowsQuestions(questions: readonly ColumnQuestion[]): readonly ColumnQuestion[] {
+  const own = questions.filter(({ flag }) => flag === "between-rows");
+  if (own.length < 2) return questions;
+  const text = wordQuestion(own.map(({ onlyWith }) => onlyWith!));
+  return [...questions.filter((question) => !own.includes(question)), { ...own[0], text }];
+}
+
+function wordQuestion(conditions: readonly Condition[]): string {
+  const flagsOf = (condition: Condition): string =>
+    Object.entries(condition)
+      .map(([flag, answer]) => shellCommand(`--${flag}`, answer))
+      .join(" ");
+  return `Only with ${joinList(conditions.map(flagsOf), "or")}: ${GENERAL_TEXT}`;
 }
 
 /** `undefined` if the answers do not suit each other. */

@@ -6,6 +6,7 @@ import { parse } from "yaml";
 import { exceedsDeadband } from "../../../../models/base/encoder.ts";
 import { summariseRecordings } from "../../../../models/sensor/reading-summary.ts";
 import { draftScenario } from "../../../../src/addons/advise/draft/draft-scenario.ts";
+import { formatQuestions } from "../../../../src/addons/importers/api.ts";
 import { assertProperty, checkProperty, reach } from "../../../support/properties.ts";
 import { choicesOf, questionsOf } from "../../importers/log/support.ts";
 
@@ -72,5 +73,15 @@ describe("the question about the time between rows", () => {
         .map(({ flag }) => flag);
     expect(flagsOf(MINUTES)).toEqual([...flagsOf([...MINUTES.keys()]), "between-rows"]);
     expect(flagsOf(MINUTES)).toContain("node");
+  });
+
+  it("is printed once, however many columns raise it", () => {
+    const rows = Array.from({ length: MINUTES.at(-1) + 1 }, (_, minute) => {
+      const cell = MINUTES.includes(minute) ? minute + 0.5 : "";
+      return `${timeOf(minute)},${20 + (minute % 7) / 10},${cell},${cell && cell + 3}`;
+    });
+    const questions = questionsOf(`time,temp,power,flow\n${rows.join("\n")}`);
+    expect(questions.filter(({ flag }) => flag === "between-rows").length).toBeGreaterThan(1);
+    expect(formatQuestions(questions).filter((text) => text.includes("--between-rows"))).toHaveLength(1);
   });
 });

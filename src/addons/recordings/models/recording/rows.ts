@@ -74,6 +74,9 @@ export interface Rows extends UnreadRows {
   readonly skipped: LineTally;
   /** Number of skipped rows that mark a missing reading. */
   readonly emptyCount: number;
+  /** The skipped rows that mark a missing reading, and the others. */
+  readonly empty: LineTally;
+  readonly damaged: LineTally;
   /** The skipped rows that lack only their node. */
   readonly withoutNode?: LineTally;
   /** Rows left out because they repeat an earlier stretch exactly. */
@@ -209,7 +212,8 @@ class RowReader {
   readonly #nodeNames: string[] = [];
   readonly #skipped = new LineTally();
   readonly #otherMetrics = new LineTally();
-  #emptyCount = 0;
+  readonly #empty = new LineTally();
+  readonly #damaged = new LineTally();
   readonly #search: NodeColumnSearch | undefined;
   readonly #mayBeStates: readonly Column[];
   readonly #states: StateSearch;
@@ -261,18 +265,17 @@ class RowReader {
     if (this.#metricIndex >= 0 && cells[this.#metricIndex]?.trim() !== this.#metric) {
       // Another metric's row is not selected; one without a metric is damaged.
       if (cells[this.#metricIndex]?.trim()) this.#otherMetrics.add(line);
-      else if (cells.some(startsWithNumber)) this.#skipped.add(line);
+      else if (cells.some(startsWithNumber)) this.#leaveOut(line, this.#damaged);
       return;
     }
     const isBad = this.#qualityIndex >= 0 && isGoodQuality((cells[this.#qualityIndex] ?? "").trim()) === false;
     if (isBad || isLoggerRecord(cells)) {
-      this.#emptyCount++;
-      this.#skipped.add(line);
+      this.#leaveOut(line, this.#empty);
       return;
     }
     // A power cut leaves NULs in place of what was being written.
     if (cells.some((cell) => cell.includes("\0"))) {
-      this.#skipped.add(line);
+      this.#leaveOut(line, this.#damaged);
       return;
     }
     const timeUs = this.#parseTime(cells);
@@ -307,8 +310,8 @@ class RowReader {
     const text = cellAt(at);
     const number = this.#parseValue(text, event === undefined ? "" : cellAt(event), line, quantities.map(cellAt));
     if (!Number.isFinite(number) || this.#gaps.includes(number)) {
-      if (!Number.isNaN(number) || isGap(text)) this.#emptyCount++;
-      this.#skip({ setting: "value", cell: text, line });
+      const isEmpty = !Number.isNaN(number) || isGap(text);
+      this.#skip({ setting: "value", cell: text, line }, isEmpty ? this.#empty : this.#damaged);
       return false;
     }
     if (name === "") {
@@ -336,7 +339,7 @@ class RowReader {
   }
 
   finish(fileName: string): Rows {
-    const unreadable = this.#skipped.count - this.#emptyCount;
+    const unreadable = this.#damaged.count;
     const total = this.#timesUs.length + unreadable;
     if (this.#firstUnreadable !== undefined && unreadable * 2 > total)
       throw unreadableError(this.#firstUnreadable, this.#skipped, total, fileName);
@@ -372,13 +375,20 @@ class RowReader {
       [this.#areMessages ? "overfullMessages" : "overfullReadings"]: this.#overfull,
       withoutNode: this.#withoutNode,
       skipped: this.#skipped,
-      emptyCount: this.#emptyCount,
+      emptyCount: this.#empty.count,
+      empty: this.#empty,
+      damaged: this.#damaged,
     };
   }
 
-  #skip(unreadable: RowError): void {
+  #skip(unreadable: RowError, kind = this.#damaged): void {
     if (unreadable.setting !== "value" || !isGap(unreadable.cell)) this.#firstUnreadable ??= unreadable;
-    this.#skipped.add(unreadable.line);
+    this.#leaveOut(unreadable.line, kind);
+  }
+
+  #leaveOut(line: number, kind: LineTally): void {
+    this.#skipped.add(line);
+    kind.add(line);
   }
 
   #nodeIndex(name: string): number {

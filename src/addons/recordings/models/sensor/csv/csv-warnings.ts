@@ -8,6 +8,7 @@ import { quoted, quotedList } from "../../../../../../models/data/table/name-tex
 import { unitInName } from "../../../../../../models/data/table/number.ts";
 import { skippedWarnings } from "../../../../../../models/data/table/skipped-rows.ts";
 import { timestampText } from "../../../../../../models/data/table/timestamp.ts";
+import { ABSENT_PERIODS } from "../../../../../../models/sensor/sensor.ts";
 import type { Recordings } from "../../recording/recording.ts";
 import type { Rows } from "../../recording/rows.ts";
 import { overfullRowWarnings, unreadRowNotes, untimedLineWarnings } from "../../recording/unread-rows.ts";
@@ -126,31 +127,12 @@ export function headingUnitWarnings(value: string, sensorUnit: string | undefine
 function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: TraceWarningInput): Diagnostic[] {
   const { outOfOrder, duplicates, restarts, sortedCount, backwardSteps } = recordings;
   const diagnostics = listed === undefined ? [] : skippedWarnings(listed.fileName, listed.notes);
-  const { skipped, emptyCount } = rows;
   diagnostics.push(
     ...unreadRowNotes(fileName, rows),
     ...overfullRowWarnings(fileName, rows),
-    ...untimedLineWarnings(fileName, rows, rows.lines.length + skipped.count),
+    ...untimedLineWarnings(fileName, rows, rows.lines.length + rows.skipped.count),
+    ...skippedRowDiagnostics(fileName, rows, noun),
   );
-  if (skipped.count > 0) {
-    const withoutNodeCount = rows.withoutNode?.count ?? 0;
-    const isDamaged = emptyCount + withoutNodeCount < skipped.count;
-    const what = isDamaged ? "unreadable row" : withoutNodeCount > 0 ? "incomplete row" : `missing ${noun}`;
-    const nodeAdvice =
-      withoutNodeCount > 0
-        ? ` The node's cell is empty in ${withoutNodeCount === skipped.count ? "each" : `${withoutNodeCount} of them (${rows.withoutNode})`}: fill it in, or read all rows as one node with --node none (in a scenario, remove sensor.node).`
-        : "";
-    diagnostics.push(
-      diagnose(
-        "rows-skipped",
-        `${fileName}: ${formatCountOf(skipped.count, what)} left out (${skipped}).${isDamaged ? " Correct them, or check sensor.format." : ""}${nodeAdvice}`,
-        {
-          level: emptyCount < skipped.count ? "warning" : "note",
-          values: { file: fileName, count: skipped.count, lines: String(skipped), emptyCount },
-        },
-      ),
-    );
-  }
   // One node may well write several messages at once.
   const isFrequent =
     (outOfOrder.count + (noun === "message" ? 0 : duplicates.count) + sortedCount) * 10 > rows.timesUs.length;
@@ -221,6 +203,26 @@ function rowWarnings({ fileName, rows, recordings, traces, noun, listed }: Trace
   return diagnostics;
 }
 
+/** A warning about the damaged rows, and a note on those that only lack a reading. */
+function skippedRowDiagnostics(file: string, { damaged, empty, withoutNode }: Rows, noun: string): Diagnostic[] {
+  const leftOut = (rows: LineTally, what: string, advice: string, level: "warning" | "note") => {
+    const values = { file, count: rows.count, lines: String(rows), emptyCount: rows === empty ? rows.count : 0 };
+    const text = `${file}: ${formatCountOf(rows.count, what)} left out (${rows}).${advice}`;
+    return rows.count === 0 ? [] : [diagnose("rows-skipped", text, { level, values })];
+  };
+  const withoutNodeCount = withoutNode?.count ?? 0;
+  const isUnreadable = withoutNodeCount < damaged.count;
+  const nodeAdvice =
+    withoutNodeCount > 0
+      ? ` The node's cell is empty in ${isUnreadable ? `${withoutNodeCount} of them (${withoutNode})` : "each"}: fill it in, or read all rows as one node with --node none (in a scenario, remove sensor.node).`
+      : "";
+  const advice = `${isUnreadable ? " Correct them, or check sensor.format." : ""}${nodeAdvice}`;
+  return [
+    ...leftOut(damaged, isUnreadable ? "unreadable row" : "incomplete row", advice, "warning"),
+    ...leftOut(empty, `missing ${noun}`, "", "note"),
+  ];
+}
+
 /** Rows come in bursts if this share of them repeats a time, or follows a gap, of which the longest takes this many periods. Our choices. */
 const BURSTY_SHARE = 0.1;
 const BURSTY_RATIO = 10_000;
@@ -249,7 +251,9 @@ function readingWarnings(input: TraceWarningInput): Diagnostic[] {
   const leastCount = BURSTY_SHARE * rows.values.length;
   const areAtOnce =
     !isClockCoarse && duplicates.count >= Math.max(2, leastCount) && rows.likelyNodeColumn === undefined;
-  if (areAtOnce || (gaps.lines.count >= leastCount && gaps.longestUs > BURSTY_RATIO * periodUs)) {
+  const hasBursts = areAtOnce || (gaps.lines.count >= leastCount && gaps.longestUs > BURSTY_RATIO * periodUs);
+  // A door that opens and closes has bursts too, but of changes.
+  if (hasBursts && countQuickRepeats(recordings) >= leastCount) {
     const text = `${fileName}: the rows come in bursts, ${areAtOnce ? "with equal times" : `${seconds(periodUs)} apart`}. Each counts as a reading, which a protocol without a filter sends. If a burst repeats one reading, as radio sensors do, keep only one of its rows.`;
     diagnostics.push(diagnose("log-reading", text, { level: "warning", values: { file: fileName } }));
   } else if (gaps.share > MAX_GAP_SHARE && !holdsValues && rows.likelyNodeColumn === undefined) {
@@ -260,6 +264,15 @@ function readingWarnings(input: TraceWarningInput): Diagnostic[] {
   }
   if (listed !== undefined) diagnostics.push(...windowWarnings(fileName, listed, recordings, traces));
   return diagnostics;
+}
+
+/** Counts the rows that repeat the previous reading of their node, without a gap between them. */
+function countQuickRepeats({ nodes, periodUs }: Recordings): number {
+  let count = 0;
+  for (const { timesUs, values } of nodes)
+    for (let k = 1; k < values.length; k++)
+      if (values[k] === values[k - 1] && timesUs[k] - timesUs[k - 1] <= ABSENT_PERIODS * periodUs) count++;
+  return count;
 }
 
 function windowWarnings(

@@ -97,7 +97,21 @@ describe("a CSV file", () => {
     const text = "timestamp,value\n0,1\n60,NaN\n120,\nyesterday,3\n180\n240,4\n300,5\n360,6\n420,7\n";
     const sensor = sensorOf(text);
     expect(samplesOf(sensor.series("a", 0, key, 0, sensor.durationUs!)).values).toEqual([1, 4, 5, 6, 7]);
-    expect(valuesOf(sensor.diagnostics, "rows-skipped")).toMatchObject({ count: 4, lines: "lines 3–6" });
+    expect(sensor.diagnostics.filter(({ code }) => code === "rows-skipped")).toMatchObject([
+      { level: "warning", values: { count: 1, lines: "line 5" } },
+      { level: "note", values: { count: 3, lines: "lines 3–4 and 6" } },
+    ]);
+  });
+
+  it.each([
+    ["one reading", (burst) => burst % 2, 1],
+    ["changes", (_, row) => row % 2, 0],
+  ])("warns of bursts only if they repeat a reading: %s", (_, valueAt, warnings) => {
+    const rows = Array.from({ length: 40 }, (_, row) => [Math.floor(row / 4), row]).map(
+      ([burst, row]) => `${burst * 40_000 + row},${valueAt(burst, row)}`,
+    );
+    const { diagnostics } = sensorOf(`timestamp,value\n${rows.join("\n")}`, { betweenRows: "held" });
+    expect(diagnostics.filter(({ level }) => level === "warning")).toHaveLength(warnings);
   });
 
   it("divides time by the speedup", () => {

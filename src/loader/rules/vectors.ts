@@ -58,14 +58,14 @@ export function deriveVectors(site: Site): void {
     const neededDimensions = scale ? dimensionsFor(scale, STEPS_FOR_EQUAL) : 0;
     const isSized = (encoder.dimensions ?? encoder.levels) !== undefined;
     if (!isSized && neededDimensions > DIMENSIONS_MAX && !hasFarEvents) {
-      site.refuse(tooFine(deadband!, scale!, soleSummary(site)));
+      site.refuse(tooFine(row, deadband!, scale!, soleSummary(site)));
       return;
     }
     const unresolved = others.find(
       (other) => !other.hasFarEvents && dimensionsFor(other, STEPS_FOR_EQUAL) > DIMENSIONS_MAX,
     );
     if (unresolved !== undefined) {
-      site.refuse({ ...tooFine(unresolved.written, unresolved, unresolved.summary), hint: "raise it" });
+      site.refuse({ ...tooFine(row, unresolved.written, unresolved, unresolved.summary), hint: "raise it" });
       return;
     }
     const limit = aligns ? alignableDimensions(site) : DIMENSIONS_MAX * (1 + others.length);
@@ -183,11 +183,12 @@ export function leastEqualDeadband(
 }
 
 function tooFine(
+  row: Row,
   { path }: WrittenDeadband,
   { low, high, unit }: Omit<Scale, "steps">,
   summary: ReadingSummary | undefined,
 ): InvalidSetting {
   const least = printQuantity("sensor", leastEqualDeadband(0, [low, high], summary), unit);
-  const expected = `at least ${least}, since a finer change needs a vector of over ${DIMENSIONS_MAX} bits`;
+  const expected = `at least ${least}, since for a finer change the row ${row.name} needs a vector of over ${DIMENSIONS_MAX} bits`;
   return { path, about: "value", expected, hint: "raise it, or write a narrower encoder.range" };
 }

@@ -49,8 +49,11 @@ export interface SensorSeries extends SampleSymbols {
 /** A sample that does not follow its predecessor in the log, as where a replay wraps from the end to the start. */
 export interface Seam {
   readonly atUs: number;
-  /** Its reading minus the one before. */
-  readonly jump: number;
+  /** The values of the sample before it, and of itself. */
+  readonly before: number;
+  readonly after: number;
+  /** Whether the replay wraps here. Otherwise, two parts of the log join. */
+  readonly isWrap: boolean;
 }
 
 /** The time of a test alarm. */
@@ -101,6 +104,8 @@ export interface LogMapping {
   readonly eventLimits?: readonly (FarLimits | undefined)[] | undefined;
   /** Set if its rows keep no period, so that a silence says nothing about the node. */
   readonly lacksPeriod?: true | undefined;
+  /** If the replay begins at an offset: the value just before it, which is replayed last. */
+  readonly precedingValue?: number | undefined;
   /** The source's complete series in log time. Nodes share the object. */
   whole(): SensorSeries;
   /** Maps a sample index to its index in the complete series. */

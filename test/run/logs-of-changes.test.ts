@@ -62,7 +62,11 @@ describe("one signal, logged periodically and on change", () => {
   const cases = fc.record({
     a: signal,
     b: signal,
-    alarm: fc.constantFrom("{ above: 1.5, hysteresis: 0 }", "{ rate: { change: 2, within: 30 s } }"),
+    alarm: fc.constantFrom(
+      "{ above: 1.5, hysteresis: 0 }",
+      "{ rate: { change: 2, within: 30 s } }",
+      "{ rate: { change: 2, within: 30 s }, hysteresis: 1 }",
+    ),
     parts: fc.constantFrom("[[0 s, 1280 s]]", "[[100 s, 500 s], [640 s, 1200 s]]"),
     jamAtS: fc.option(fc.integer({ min: 30, max: 600 }), { freq: 2 }),
   });
@@ -156,5 +160,86 @@ describe("the seam of a log", () => {
     const set = ["nodes.count=2", "duration=1600 s", "faults=[{ kind: jammed, who: gateways, at: 610 s, for: 400 s }]"];
     // Both nodes' estimates fall behind by 1 to 20, each for 20 s of 1,600 s.
     expect(metricsOf(meter(), set).deadband.rmse).toBeCloseTo(Math.sqrt((20 * 21 * 41) / 6 / 80), 0);
+  });
+});
+
+describe("the alarms of a log", () => {
+  const LEVEL = "audience.alarm={ above: 0.5, hysteresis: 0 }";
+  const levels = (count, isOn) => Array.from({ length: count }, (_, step) => [step, Number(isOn(step))]);
+  const resultOf = (rows, set) => {
+    const { scenario, text } = load(rows, set);
+    return run(scenario, text).result;
+  };
+
+  it("count once at each node if they begin in the log, whatever its boot, phase and offset", () =>
+    assertProperty(
+      ["on at the start", "cut by an offset", "on in the last row only"],
+      fc.property(fc.array(fc.boolean(), { minLength: 8, maxLength: 8 }), fc.nat(999), (states, seed) => {
+        // The second node begins at row 12 or 13.
+        const isOn = (step) => states[Math.floor((step + (seed % 3)) / 3) % 8];
+        const rows = levels(24, (step) => (step === 23 ? !isOn(22) : isOn(step)));
+        const starts = rows.filter(([step, value]) => value === 1 && rows[step - 1]?.[1] === 0).length;
+        reach("on at the start", isOn(0));
+        reach("cut by an offset", isOn(11) && isOn(13));
+        reach("on in the last row only", !isOn(22));
+        const site = ["nodes.count=2", "nodes.bootSpread=60 s", "nodes.samplingPhase=random", `seed=${seed}`];
+        const { deadband } = metricsOf(rows, [LEVEL, ...site]);
+        expect(alarmsOf(deadband)).toEqual({ events: 2 * starts, missedEvents: 0, falseAlarms: 0 });
+      }),
+      { numRuns: 20 },
+    ));
+
+  it("do not flicker where a meter's rate stays at its limit", () => {
+    // For a while, the window has ten or eleven of its steps by turns.
+    const steps = [0, 60, ...Array.from({ length: 30 }, (_, row) => 120 + 2 * row), 300];
+    const rows = steps.map((step, row) => [step, row]);
+    const eventsWith = (hysteresis) =>
+      metricsOf(rows, [
+        "nodes.count=1",
+        "sensor.betweenRows=held",
+        `audience.alarm={ rate: { change: 11, within: 420 s }${hysteresis} }`,
+      ]).deadband.events;
+    expect([eventsWith(""), eventsWith(", hysteresis: 0")]).toEqual([1, 20]);
+    expect(() => eventsWith(", hysteresis: 11")).toThrow(/hysteresis/);
+  });
+
+  it.each([
+    ["never", () => false, []],
+    ["under-way", (step) => step < 5, []],
+    ["warm-up", (step) => step === 2, ["warmup=100 s", "nodes.count=1"]],
+    [undefined, (step) => step === 2, []],
+  ])("get a warning if none is tested: %s", (reason, isOn, set) => {
+    const { diagnostics } = resultOf(levels(30, isOn), [LEVEL, ...set]);
+    expect(diagnostics.find(({ code }) => code === "no-alarm-tested")?.values.reason).toBe(reason);
+  });
+
+  it.each([
+    ["a reading", levels(40, (step) => step === 30), [true, true]],
+    ["the seam", levels(40, (step) => step >= 30), [false, false]],
+    ["a gap", levels(40, (step) => step === 5).toSpliced(6, 6), [false, false]],
+  ])("have a clearing delay only if a reading ends them: %s", (_, rows, areMeasured) => {
+    const { alarms } = resultOf(rows, [LEVEL, "nodes.count=2", "duration=800 s"]).protocols.deadband;
+    expect(alarms.map(({ staleS }) => staleS !== null)).toEqual(areMeasured);
+  });
+});
+
+describe("the end of a log", () => {
+  it("is no false death", () => {
+    const rows = Array.from({ length: 20 }, (_, step) => [step, step % 2]);
+    expect(metricsOf(rows, ["protocols.send-all={}", "duration=1 h"])["send-all"].falseDeathNotices).toBe(0);
+  });
+
+  it("adds no error to several packed quantities where it wraps", () => {
+    const rows = Array.from({ length: 80 }, (_, step) => [step, step, 80 - step]);
+    const quantities = "[{ name: a, range: [0, 80] }, { name: b, range: [0, 80] }]";
+    const errorOf = (count) =>
+      metricsOf(rows, [
+        `sensor={ kind: quantities, file: ${JSON.stringify(join(folder, "log.csv"))}, timestamp: time, quantities: ${quantities} }`,
+        "protocols={ send-all: {} }",
+        `nodes.count=${count}`,
+        "duration=1600 s",
+      ])["send-all"].nrmse;
+    // The jump would multiply it by about six.
+    expect(errorOf(2)).toBeLessThan(1.5 * errorOf(1));
   });
 });

@@ -24,8 +24,6 @@ interface FalseDeath extends Cause {
   readonly silentUs: number;
   readonly fromUs: number;
   readonly toUs: number;
-  /** Whether the node's samples were its heartbeat, and had run out, as at the end of a log. */
-  readonly isAfterLastSample: boolean;
 }
 
 /** Returns the false reports about a node, as far as the world has run. */
@@ -41,10 +39,9 @@ export function findFalseDeaths(
   const { samples, startUs } = new GroundTruth(spec.nodes[node], spec.durationUs, samplePeriodUs);
   const { sensor } = spec.nodes[node];
   const heartbeats = promisedHeartbeats(protocol.heartbeats, sensor);
-  const sendsEachSample = heartbeats.some(({ everyUs }) => everyUs === "sample");
   return (samples === 0 ? [] : subscribedSlots(evaluated, node)).flatMap((slot) => {
     const subscriber = evaluated.slotOf.indexOf(slot);
-    const heartbeat = heartbeatGuarantee(heartbeats, samplePeriodUs, spec.nodes[subscriber].isGateway);
+    const heartbeat = heartbeatGuarantee(heartbeats, samplePeriodUs, spec.nodes[subscriber].isGateway, sensor);
     const updates = record.updates(slot, node);
     const statuses = record.statuses(slot, node);
     const endUs = Math.min(diedUs[node], diedUs[subscriber], kernel.nowUs);
@@ -56,8 +53,7 @@ export function findFalseDeaths(
       const why = isWill ? "the broker published its last will" : `no message for ${formatRoundedDuration(silenceUs)}`;
       const text = `${names[subscriber]} took ${names[node]} for dead ${when.from(fromUs, toUs < endUs ? toUs : undefined)}: ${why}.`;
       const silentUs = Math.max(0, fromUs - silenceUs);
-      const isAfterLastSample = sendsEachSample && !isWill && sensor!.timeUs(sensor!.count - 1) <= silentUs;
-      return { node, subscriber, silentUs, fromUs, toUs: Math.min(toUs, endUs), isAfterLastSample, text };
+      return { node, subscriber, silentUs, fromUs, toUs: Math.min(toUs, endUs), text };
     });
   });
 }
@@ -65,7 +61,6 @@ export function findFalseDeaths(
 /** What became of the node's messages, or else of its other frames, in the silence before a false report. */
 export function explainFalseDeath(recorder: RunRecorder, world: World, death: FalseDeath): readonly Cause[] {
   const { node, subscriber, silentUs, fromUs } = death;
-  if (death.isAfterLastSample) return [{ text: "Its samples had ended, so it had nothing to send." }];
   const context = recorder.lossContext(world, node, fromUs, subscriber);
   const journeys = traceJourneys(recorder.trace, { ...context, node, fromUs: silentUs });
   const lost = journeys.filter(({ deliveries }) => !deliveries.has(subscriber));

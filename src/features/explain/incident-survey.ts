@@ -240,10 +240,7 @@ export function* surveyRun(
     ({ node }) => !cutOff.some((disconnection) => disconnection.nodes.includes(node)),
   );
   const scans = nodes.flatMap((node) => findLongestScan(world, node));
-  // The end of a log is no incident of the network, although the metric counts it.
-  const deaths = nodes
-    .flatMap((node) => findFalseDeaths(recorder, world, protocol, node))
-    .filter((death) => !death.isAfterLastSample);
+  const deaths = nodes.flatMap((node) => findFalseDeaths(recorder, world, protocol, node));
   const bursts = traffic.findBursts();
   const alarmFinding = (kind: "missed" | "late", alarm: Alarm) =>
     toFinding(kind, alarm.beginUs, alarm.node, headline(spec.nodes[alarm.node], alarm, when), when.text(alarm.beginUs));

@@ -216,8 +216,9 @@ export class ErrorIntegrator {
   #carryOverSeams(atUs: number): number {
     const stretch = this.#seams.stretchAt(atUs);
     if (stretch === this.#stretch) return this.#received;
-    const carried = this.#received + this.#seams.jumpBetween(this.#stretch, stretch);
-    if (!(Math.abs(this.#received - this.#truth) <= Math.abs(carried - this.#truth))) return carried;
+    const carried = this.#seams.carry(this.#received, this.#stretch, stretch);
+    if (!(this.#seams.distance(this.#received, this.#truth) <= this.#seams.distance(carried, this.#truth)))
+      return carried;
     this.#stretch = stretch;
     return this.#received;
   }

@@ -90,7 +90,14 @@ function evaluateNode(
   // One pass over the ground truth, which may be costly, serves all subscribers.
   const integrators = pairs.map(
     ({ estimates }) =>
-      new ErrorIntegrator(estimates, truth.startUs, rules.tolerance, totals.errors, warmupUs, truth.seams),
+      new ErrorIntegrator(
+        estimates,
+        truth.startUs,
+        rules.tolerance,
+        totals.errors,
+        warmupUs,
+        truth.isOfSubjects ? undefined : truth.seams,
+      ),
   );
   const finder = new EventFinder(truth, rules.alarm);
   const onStep: TruthStep = (atUs, value) => {
@@ -113,7 +120,7 @@ function evaluateNode(
       totals.hasValues ||= !Number.isNaN(updates.value(i));
     }
     const subscriber = nodeOfSlot[slot];
-    const heartbeat = heartbeatGuarantee(heartbeats, samplePeriodUs, nodes[subscriber].isGateway);
+    const heartbeat = heartbeatGuarantee(heartbeats, samplePeriodUs, nodes[subscriber].isGateway, nodes[node].sensor);
     const untilUs = Math.min(diedUs[subscriber], durationUs);
     const statuses = record.statuses(slot, node);
     totals.failures.add(updates, statuses, heartbeat, truth.startUs, diedUs[node], untilUs, outages?.(node));
@@ -171,8 +178,10 @@ function evaluateNode(
   if (totals.isDeliveryOnly || rules.bySubject || rules.alarm) totals.settledMisses += settled * pairs.length;
   for (const pair of pairs) {
     const detections = pair.slot === SHOWN_SLOT ? new Map<number, AlarmDetection>() : undefined;
-    const onDetected: DetectionCallback = (event, delayUs, staleUs) => {
+    const onDetected: DetectionCallback = (event, delayUs, clearingUs) => {
       if (event < first) return;
+      const endUs = events.endUs[event];
+      const staleUs = truth.isInterrupted(endUs, endUs + clearingUs) ? Number.NaN : clearingUs;
       totals.recordDetection(node, delayUs, staleUs);
       if (event - first < settled) totals.settledMisses--;
       // As the alarm delay does. A labelled event begins before its first sample already.
@@ -212,7 +221,7 @@ function integrateQuantities(
   warmupUs: number,
 ): void {
   const integrators = pairs.map(
-    ({ updates }) => new ErrorIntegrator(updates, truth.startUs, undefined, errors, warmupUs),
+    ({ updates }) => new ErrorIntegrator(updates, truth.startUs, undefined, errors, warmupUs, truth.seams),
   );
   truth.eachStep((atUs, value) => {
     if (atUs >= warmupUs) errors.readings!.observeTruth(value, truth.eventLimits);

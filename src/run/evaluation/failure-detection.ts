@@ -18,6 +18,8 @@ export interface HeartbeatGuarantee {
   /** Maximum time between heartbeats. */
   readonly everyUs: number;
   readonly carriedBy: Heartbeat["carriedBy"];
+  /** Set if the heartbeats are the node's samples: when those run out, as at the end of a log. */
+  readonly untilUs?: number;
 }
 
 /**
@@ -28,21 +30,27 @@ export function heartbeatGuarantee(
   heartbeats: readonly Heartbeat[],
   samplePeriodUs: number,
   isBroker: boolean,
+  sensor?: SensorSeries,
 ): HeartbeatGuarantee | undefined {
+  const end = sensor?.count && !sensor.hasRandomGaps && { untilUs: sensor.timeUs(sensor.count - 1) + samplePeriodUs };
   return heartbeats
     .filter(({ carriedBy }) => carriedBy === "messages" || isBroker)
-    .map(({ everyUs, carriedBy }) => ({ everyUs: everyUs === "sample" ? samplePeriodUs : everyUs, carriedBy }))
+    .map((heartbeat) => ({
+      everyUs: heartbeat.everyUs === "sample" ? samplePeriodUs : heartbeat.everyUs,
+      carriedBy: heartbeat.carriedBy,
+      ...(needsSamples(heartbeat) && end),
+    }))
     .sort((a, b) => a.everyUs - b.everyUs)[0];
 }
+
+const needsSamples = ({ everyUs, isBatched }: Heartbeat): boolean => everyUs === "sample" || Boolean(isBatched);
 
 /** The heartbeats that a node keeps. Sending every sample promises no interval if its log has no period. */
 export function promisedHeartbeats(
   heartbeats: readonly Heartbeat[],
   sensor: SensorSeries | undefined,
 ): readonly Heartbeat[] {
-  return sensor?.log?.lacksPeriod
-    ? heartbeats.filter(({ everyUs, isBatched }) => everyUs !== "sample" && !isBatched)
-    : heartbeats;
+  return sensor?.log?.lacksPeriod ? heartbeats.filter((heartbeat) => !needsSamples(heartbeat)) : heartbeats;
 }
 
 /** Failure detection statistics over all pairs of a node and an evaluated subscriber. */
@@ -126,7 +134,12 @@ export function findFalseSuspicions(
 ): readonly SuspectInterval[] {
   const timeouts =
     heartbeat?.carriedBy === "messages"
-      ? timeoutIntervals(updates, TIMEOUT_FACTOR * heartbeat.everyUs, startUs, endUs)
+      ? timeoutIntervals(
+          updates,
+          TIMEOUT_FACTOR * heartbeat.everyUs,
+          startUs,
+          Math.min(endUs, heartbeat.untilUs ?? endUs),
+        )
       : [];
   // The node's death does not excuse a suspicion that began while it was alive.
   const excuses = outages.filter((outage) => outage.fromUs < endUs);

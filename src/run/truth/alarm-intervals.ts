@@ -82,9 +82,9 @@ export class AlarmIntervals {
 }
 
 function alarmedUntil(rule: AlarmRule): AlarmedUntil {
-  const { rate } = rule;
+  const { rate, hysteresis = 0 } = rule;
   if (rate !== undefined) {
-    const change = new RateOfChangeAlarm(rate.change, rate.within);
+    const change = new RateOfChangeAlarm({ change: rate.change, withinUs: rate.within, hysteresis });
     return (atUs, value) => change.alarmEndUs(atUs, value);
   }
   const limits = alarmBounds(rule);
@@ -140,13 +140,13 @@ export function estimateAlarms(
   ofLog?: readonly Seam[],
 ): EstimateAlarms {
   const alarms = new EstimateAlarms(rule);
-  const seams = new Seams(ofLog);
+  const seams = new Seams({ seams: ofLog });
   let stretch = 0;
   let last = Number.NaN;
   for (let i = 0; i < updates.length; i++) {
     if (i + 1 < updates.length && updates.atUs(i + 1) === updates.atUs(i)) continue;
     const own = seams.stretchAt(updates.takenUs(i));
-    if (own !== stretch) alarms.intervals.restartRate(updates.atUs(i), last + seams.jumpBetween(stretch, own));
+    if (own !== stretch) alarms.intervals.restartRate(updates.atUs(i), seams.carry(last, stretch, own));
     stretch = own;
     last = updates.value(i);
     alarms.step(updates.atUs(i), last, updates.takenUs(i));

@@ -18,6 +18,8 @@ export interface EventIntervals {
   readonly endUs: Float64Array;
   /** The reading before each event, or NaN; omitted for labelled events. */
   readonly before?: Float64Array;
+  /** The alarms that are already on where a log or its replay begins. They are no events, and to report them is no false alarm. */
+  readonly underWay?: EventIntervals;
 }
 
 /** Updates that left an estimate in alarm, in time order. */
@@ -56,11 +58,13 @@ export function lastStartedIndex(startUs: Float64Array, atUs: number): number {
  * @returns the number of false alarms
  */
 export function detectEvents(
-  { startUs, endUs, before }: EventIntervals,
+  { startUs, endUs, before, underWay }: EventIntervals,
   { atUs, takenUs, values }: AlarmUpdates,
   { grace, tolerance = 0, warmupUs = 0 }: DetectionLimits,
   detected: (event: number, delayUs: number) => void,
 ): number {
+  const isUnderWay = (us: number): boolean =>
+    underWay !== undefined && us <= underWay.endUs[lastStartedIndex(underWay.startUs, us)] + grace;
   let falseAlarms = 0;
   let startedCount = 0;
   let lastDetected = -1;
@@ -71,7 +75,7 @@ export function detectEvents(
     const event = startedCount - 1;
     const entersAlarm = takenUs[i] === Number.POSITIVE_INFINITY;
     if (event < 0 || atUs[i] > endUs[event] + grace) {
-      if (entersAlarm && atUs[i] >= warmupUs) falseAlarms++;
+      if (entersAlarm && atUs[i] >= warmupUs && !isUnderWay(atUs[i])) falseAlarms++;
     } else if (event !== lastDetected && (entersAlarm || (wasInTolerance && takenUs[i] >= startUs[event]))) {
       lastDetected = event;
       detected(event, atUs[i] - startUs[event]);

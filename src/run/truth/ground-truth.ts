@@ -1,11 +1,12 @@
 /** Ground truth: a sensor's true reading over time and the events in it, the same for every protocol. */
 
+import { isInAlarm } from "../../../models/base/limit-alarm.ts";
 import { isSymbolic } from "../../../models/base/symbolic-samples.ts";
 import { toSimulationUs } from "../../../models/sensor/sampling-clock.ts";
 import { ABSENT_PERIODS, type LogMapping } from "../../../models/sensor/sensor.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { NumberColumn } from "../base/number-column.ts";
-import { AlarmIntervals, type AlarmRule } from "./alarm-intervals.ts";
+import { AlarmIntervals, type AlarmRule, alarmBounds } from "./alarm-intervals.ts";
 import { type EventIntervals, lastStartedIndex } from "./detection.ts";
 import { Seams } from "./seams.ts";
 import { stateChanges } from "./state-changes.ts";
@@ -53,7 +54,7 @@ export class GroundTruth {
     this.isOfSubjects = sensor !== undefined && isSymbolic(sensor);
     this.isGenerated = sensor?.hasEpisodes === true;
     this.eventLimits = sensor?.log?.eventLimits;
-    this.seams = new Seams(sensor?.seams);
+    this.seams = new Seams(sensor);
     this.#first = sensor?.countBefore(bootUs) ?? 0;
     // Generated traffic measures nothing.
     this.samples =
@@ -61,6 +62,28 @@ export class GroundTruth {
         ? 0
         : Math.max(0, sensor.countBefore(this.endUs) - this.#first);
     this.startUs = this.samples === 0 ? this.endUs : sensor!.timeUs(this.#first);
+  }
+
+  /**
+   * Whether an alarm from this time on was on before: the log begins with it, or the node's offset cuts it, so that its start is replayed
+   * last. The first row of a node that joins the log later can start an alarm.
+   */
+  isUnderWay(atUs: number, rule: AlarmRule): boolean {
+    const { log, seams = [] } = this.#node.sensor!;
+    if (log === undefined) return false;
+    if (atUs !== this.startUs) return seams.some((seam) => seam.isWrap && seam.atUs === atUs);
+    if (log.precedingValue === undefined) return log.whole().timeUs(0) < log.periodUs;
+    return isInAlarm(log.precedingValue, alarmBounds(rule), false);
+  }
+
+  /** Whether a log has a gap at `fromUs`, or a seam from then until `toUs`. */
+  isInterrupted(fromUs: number, toUs: number): boolean {
+    const { sensor } = this.#node;
+    if (sensor?.log === undefined) return false;
+    const next = sensor.countBefore(fromUs);
+    const nextUs = next < sensor.count ? sensor.timeUs(next) : this.endUs;
+    const isGap = next > 0 && nextUs > fromUs && nextUs - sensor.timeUs(next - 1) > ABSENT_PERIODS * this.#periodUs;
+    return isGap || this.seams.hasSeamIn(fromUs, toUs);
   }
 
   /**
@@ -147,6 +170,7 @@ export class GroundTruth {
  */
 export class EventFinder {
   readonly #truth: GroundTruth;
+  readonly #rule: AlarmRule | undefined;
   readonly #labelled: EventIntervals | undefined;
   readonly #intervals: AlarmIntervals | undefined;
   #alarms: EventIntervals | undefined;
@@ -158,6 +182,7 @@ export class EventFinder {
 
   constructor(truth: GroundTruth, rule: AlarmRule | undefined) {
     this.#truth = truth;
+    this.#rule = rule;
     this.#labelled = truth.windows();
     this.#intervals = rule && new AlarmIntervals(rule);
   }
@@ -191,13 +216,22 @@ export class EventFinder {
     return { startUs: labelled.startUs.filter(reachesAlarm), endUs: labelled.endUs.filter(reachesAlarm) };
   }
 
-  /** The times in which the readings are in alarm, after the last step; `undefined` without an alarm rule. */
+  /** The alarms of the readings, after the last step; `undefined` without an alarm rule. */
   alarms(): EventIntervals | undefined {
     if (this.#intervals === undefined || this.#alarms !== undefined) return this.#alarms;
     this.#intervals.end(this.#truth.endUs);
     this.#recordPreAlarm(this.#intervals);
-    const { startUs, endUs } = this.#intervals;
-    this.#alarms = { startUs: startUs.values(), endUs: endUs.values(), before: this.#before.values() };
+    const startUs = this.#intervals.startUs.values();
+    const endUs = this.#intervals.endUs.values();
+    const lacksStart = (_: number, alarm: number): boolean => this.#truth.isUnderWay(startUs[alarm], this.#rule!);
+    const started = (column: Float64Array) => column.filter((cell, alarm) => !lacksStart(cell, alarm));
+    const underWay = { startUs: startUs.filter(lacksStart), endUs: endUs.filter(lacksStart) };
+    this.#alarms = {
+      startUs: started(startUs),
+      endUs: started(endUs),
+      before: started(this.#before.values()),
+      ...(underWay.startUs.length > 0 && { underWay }),
+    };
     return this.#alarms;
   }
 }

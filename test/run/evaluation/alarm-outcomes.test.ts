@@ -64,12 +64,11 @@ describe.runIf(hasKind("csv"))("the alarms of a log", () => {
     expect(minutes(["duration=8 min", "nodes.count=1"])).toEqual([["node-1", 3]]);
   });
 
-  it("have one outcome if a node's replay offset splits them, that of the longer piece", () => {
+  it("count once if a node's replay offset splits them", () => {
     // The second of two nodes begins at minute 12, two minutes into the second alarm of four.
     const parts = ["sensor.parts=[[0 min, 24 min]]", "nodes.count=2", "nodes.samplingPhase=aligned"];
     const { "send-all": sendAll } = protocolsOf(parts);
-    // Two alarms at each node, of which the split one counts as two events.
-    expect(sendAll.metrics.events).toBe(5);
+    expect(sendAll.metrics.events).toBe(4);
     expect(sendAll.alarms.map((alarm) => [alarm.node, minuteOf(alarm)])).toEqual([
       ["node-1", 3],
       ["node-1", 10],

@@ -52,9 +52,9 @@ export function selectParts(readings: Readings, options: PartsOptions): LogParts
   const quiet = pieces.filter(({ alarms }) => alarms.length === 0);
   const pieceCount = Math.max(1, Math.min(busy.length, ALARM_PIECES_MIN), Math.round(share * count));
   const chosen = [...pickEvenly(busy, pieceCount), ...pickEvenly(quiet, pieceCount - busy.length)];
-  // Extend pieces so that no alarm is cut.
+  // Extend pieces so that no alarm is cut. An alarm needs a reading before it, whatever the jitter of the times.
   const extended = chosen.map(({ start, end, alarms }): readonly [number, number] => [
-    Math.max(fromUs, Math.min(start, ...alarms.map(({ startUs }) => startUs - periodUs))),
+    Math.max(fromUs, Math.min(start, ...alarms.map(({ startUs }) => startUs - 2 * periodUs))),
     Math.min(toUs, Math.max(end, ...alarms.map(({ endUs }) => endUs + periodUs))),
   ]);
   return mergeParts(extended);

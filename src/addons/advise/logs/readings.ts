@@ -1,4 +1,5 @@
 import { sumBy } from "../../../../models/base/sums.ts";
+import type { SensorSeries } from "../../../../models/sensor/sensor.ts";
 import type { Request } from "../../../platform/node/command.ts";
 import { withSetupErrors } from "../../../platform/node/load-scenario.ts";
 import type { OpenedScenario } from "../../../platform/node/scenario-file.ts";
@@ -69,24 +70,44 @@ export function loadReadings(
       const { alarm, tolerance } = rulesFor(audience.rules, node);
       const values = new Float64Array(sensor.count);
       sensor.read(0, sensor.count, values, new Uint8Array(sensor.count));
-      const timesUs = values.map((_, ordinal) => sensor.timeUs(ordinal));
+      const delayUs = delayOf(sensor);
+      const timesUs = values.map((_, ordinal) => sensor.timeUs(ordinal) - delayUs);
       return { name: nodeNames?.[number], timesUs, values, alarm, tolerance };
     });
     const samples = sumBy(sensing, ({ sensor }) => sensor.count);
     // A log of messages starts at the boot, and so ends later than its length.
     const endUs = encoding.texts ? world.durationUs : durationUs;
-    const alarms = distinct.flatMap(({ sensor }, number) =>
-      findAlarms(new GroundTruth({ sensor, bootUs: 0 }, endUs, periodUs), series[number].alarm, number),
-    );
+    const alarms = distinct.flatMap(({ sensor }, number) => {
+      const delayUs = delayOf(sensor);
+      const truth = new GroundTruth({ sensor, bootUs: 0 }, endUs + delayUs, periodUs);
+      return findAlarms(truth, series[number].alarm, number, delayUs);
+    });
     const allClears = distinct.map(({ sensor }) => listAllClears({ sensor, bootUs: 0 }, endUs));
     return { series, alarms, allClears, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
   });
 }
 
+/** How much later than in their log a node takes its readings: its boot and its sampling phase. */
+function delayOf(sensor: SensorSeries): number {
+  const { log, texts, count } = sensor;
+  if (log === undefined || texts !== undefined || count === 0) return 0;
+  return sensor.timeUs(0) - Math.floor(log.whole().timeUs(log.ordinalOf(0)) / log.speedup);
+}
+
 /** The events in the ground truth of the sensor with index `series`. */
-function findAlarms(truth: GroundTruth, rule: AlarmRule | undefined, series: number): readonly LogAlarm[] {
+function findAlarms(
+  truth: GroundTruth,
+  rule: AlarmRule | undefined,
+  series: number,
+  delayUs: number,
+): readonly LogAlarm[] {
   const finder = new EventFinder(truth, rule);
   truth.eachStep((atUs, value) => finder.step(atUs, value));
   const { startUs = [], endUs = [], before } = finder.events() ?? {};
-  return Array.from(startUs, (us, i) => ({ series, startUs: us, endUs: endUs[i], before: before?.[i] ?? Number.NaN }));
+  return Array.from(startUs, (us, i) => ({
+    series,
+    startUs: us - delayUs,
+    endUs: endUs[i] - delayUs,
+    before: before?.[i] ?? Number.NaN,
+  }));
 }

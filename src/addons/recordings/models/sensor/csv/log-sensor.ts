@@ -36,7 +36,7 @@ export interface ReplayLog
 }
 
 /**
- * Creates a sensor that replays a log. The earliest row is at time 0, and each node's samples are delayed by its sampling phase. The
+ * Creates a sensor that replays a log. Each node replays it from its boot, delayed by its sampling phase. The
  * duration is the file's plus one period, or the sum of the parts. Nodes without their own rows share the file: for node n, samples and
  * ground truth are rotated by {@link vanDerCorput}(n) of its length.
  * @throws SettingError if the speedup or the parts do not fit the log
@@ -93,8 +93,8 @@ export function logSensor(log: ReplayLog): Sensor {
       const trace = traces[rows.nodeNames?.indexOf(nodeName) ?? 0];
       if (trace === undefined) throw unknownNodeError(nodeName, rows.nodeNames!, fileName);
       const offsetUs = rows.nodeNames === undefined ? Math.floor(lengthUs * vanDerCorput(nodeIndex)) : 0;
-      // A message or a change is not sampled again, so the log's last ones must not wrap to the time before the boot.
-      const startUs = noun === "message" || holdsValues ? (site?.bootUs ?? 0) : 0;
+      // The log's last rows must not wrap to the time before the boot, where they would be lost.
+      const startUs = site?.bootUs ?? 0;
       const shiftUs = (phaseUs - startUs + lengthUs - offsetUs) % lengthUs;
       return traceSeries(trace, { lengthUs, shiftUs, startUs, durationUs });
     },

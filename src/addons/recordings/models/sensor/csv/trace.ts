@@ -142,13 +142,19 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, dura
       : wrapped + Math.min(cut, firstNotBefore(traceUs, instantUs - delayUs));
   };
   const count = notBefore(durationUs);
-  // Only single readings have a size, and so a jump.
-  const seams = (messages === undefined && total > 0 ? [0, ...(trace.joins ?? [])] : [])
+  const precedingValue = first < total ? traceValues[cut - 1] : undefined;
+  // Texts have no size, and so no jump.
+  const seams = (messages?.texts === undefined && total > 0 ? [0, ...(trace.joins ?? [])] : [])
     .map((index) => ({ index, ordinal: index > first ? index - first : index - first + total }))
     .filter(({ ordinal }) => ordinal > 0 && ordinal < count)
     .sort((a, b) => a.ordinal - b.ordinal)
     .map(
-      ({ index, ordinal }): Seam => ({ atUs: timeUs(ordinal), jump: traceValues[index] - traceValues.at(index - 1)! }),
+      ({ index, ordinal }): Seam => ({
+        atUs: timeUs(ordinal),
+        before: traceValues.at(index - 1)!,
+        after: traceValues[index],
+        isWrap: index === 0,
+      }),
     );
   return {
     count,
@@ -170,7 +176,7 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, startUs = 0, dura
     ...(trace.holdsValues && { hasRandomGaps: true }),
     ...(messages?.texts && { texts: messages.texts }),
     ...(messages?.quantities && { quantities: messages.quantities }),
-    ...(log && { log: { ...log, ordinalOf: (ordinal) => log.ordinalOf((first + ordinal) % total) } }),
+    ...(log && { log: { ...log, precedingValue, ordinalOf: (ordinal) => log.ordinalOf((first + ordinal) % total) } }),
     ...(messages &&
       subjects && {
         subjects: {

@@ -127,7 +127,7 @@ it.each([
 it("takes the silence after a log's end for no incident, unlike one that begins before it", () => {
   const deathsOf = (...set: string[]) =>
     explained(["duration=25 min", ...set], "mqtt", {}).survey!.counts["false death"];
-  expect(metricsOf(["duration=25 min"], "mqtt").falseDeathNotices).toBe(4);
+  expect(metricsOf(["duration=25 min"], "mqtt").falseDeathNotices).toBe(0);
   expect(deathsOf()).toBe(0);
   expect(deathsOf(withFault({ kind: "partition", who: ["node-1"], for: "30 min" }))).toBe(1);
 });

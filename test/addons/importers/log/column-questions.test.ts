@@ -2,7 +2,7 @@
 
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { formatQuestion } from "../../../../src/addons/importers/log/open-questions.ts";
+import { formatQuestions } from "../../../../src/addons/importers/log/open-questions.ts";
 import { checkProperty } from "../../../support/properties.ts";
 import { choicesOf, messagesOf, questionsOf, understood } from "./support.ts";
 
@@ -188,7 +188,7 @@ describe("a table whose headings all name roles", () => {
 it("prints a flag that can be pasted for each choice, and keeps the last one in a long list", () => {
   const names = Array.from({ length: 60 }, (_, k) => `tank \u001b$${k}`);
   const [question] = questionsOf(tableOf(names.join(), (row) => names.map(() => wave(row)).join()));
-  const lines = formatQuestion(question).split("\n");
+  const lines = formatQuestions([question])[0].split("\n");
   expect(lines[1]).toContain("--value $'tank \\033$0'");
   expect([lines.length, lines.at(-2)]).toEqual([42, expect.stringContaining("--value all")]);
   expect(lines.join("")).not.toContain("\u001b");

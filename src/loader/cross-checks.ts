@@ -107,7 +107,8 @@ const UNITLESS_VALUES: { readonly [sensor: string]: string } = {
 };
 
 /** Whether the samples of a kind of sensor have no single unit. */
-export const lacksUnit = (sensorKind: unknown): boolean => Object.hasOwn(UNITLESS_VALUES, String(sensorKind));
+export const lacksUnit = (sensorKind: unknown): boolean =>
+  typeof sensorKind === "string" && Object.hasOwn(UNITLESS_VALUES, sensorKind);
 
 /** Refuses each unit that the sensor's samples lack. A stored scenario keeps its meaning, which ignores the unit. */
 export function checkUnits(

@@ -85,7 +85,7 @@ describe("input that is not a scenario", () => {
   });
 
   it("reports the real error if a Markdown fence is inside a string", () => {
-    expect(firstOf("description: |\n  ```\n  a\n  ```\ntitle: [a\n").found).toBe("invalid YAML");
+    expect(firstOf("description: |\n  ```\n  a\n  ```\ntitle: [a\n").found).toBe('an unclosed "["');
   });
 
   it.each([

@@ -28,6 +28,7 @@ export { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 export { outlierCommands, type RunCommands } from "./outliers.ts";
 export { gridFacts, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 export { layOutSummary } from "./summary.ts";
+export { adviceCsv, summaryCsv } from "./summary-csv.ts";
 export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";
 
 /** A run's result as text, in full with all metrics. @param appendix goes before the closing line */

@@ -10,11 +10,11 @@ import { axisCombinations } from "../../study/series.ts";
 import { type Arm, ownerOf, parametersOf, type Study } from "../../study/study.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
+import { BY_COLUMNS, ESTIMATE_COLUMNS, estimateCells, referenceCells, unitOf } from "../../views/estimate-cells.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { remarkOn } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
 import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../answer/index.ts";
-import { BY_COLUMNS, ESTIMATE_COLUMNS, estimateCells, referenceCells, unitOf } from "./estimate-cells.ts";
 import { facetNameParts, figureName, findFacetAxes, PlotError } from "./layout.ts";
 import {
   axisPaths,

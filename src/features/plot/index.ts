@@ -42,4 +42,4 @@ export async function loadStudy(folder: string, metrics: readonly string[] = [])
   const { openResults } = await import("../../run/store/open-results.ts");
   return runAsStudy((await openResults(folder)).result);
 }
-export { BY_COLUMNS, ESTIMATE_COLUMNS, qualifierCells, unitOf } from "./estimate-cells.ts";
+export { BY_COLUMNS, ESTIMATE_COLUMNS, qualifierCells, unitOf } from "../../views/estimate-cells.ts";

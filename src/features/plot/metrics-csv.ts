@@ -4,7 +4,7 @@ import type { MatchedStudy } from "../../study/matched-comparison.ts";
 import { buildSeries } from "../../study/series.ts";
 import type { Study } from "../../study/study.ts";
 import { numberColumns, sweptCell, valuesByPath } from "../../study/swept-values.ts";
-import { ESTIMATE_COLUMNS, estimateCells, referenceCells, unitOf } from "./estimate-cells.ts";
+import { ESTIMATE_COLUMNS, estimateCells, referenceCells, unitOf } from "../../views/estimate-cells.ts";
 import { axisPaths } from "./plot.ts";
 import { curvesOf } from "./reference-marks.ts";
 

@@ -69,6 +69,7 @@ export function renderStudyPage(
     about: study.description ?? "",
     answer: { ...answer, sections: [...section("expectations", "Expectations", view.expected), ...answer.sections] },
     reasons: comparison === undefined ? adviceReasons(view) : undefined,
+    summaryCsv: view.summaryCsv,
     omitsLog: view.omitsLog,
     chart,
     curves: html`${figure("curves", CURVES_TITLE)}${figure("curves-narrow", CURVES_TITLE)}`,

@@ -285,6 +285,8 @@ export interface AdviceView {
   readonly headline: string;
   /** One column per protocol, best first. */
   readonly table: Table;
+  /** Its figures and the conclusion, for saving. */
+  readonly csv: string;
   /** Per protocol: a run with a missed alarm, or `null`. */
   readonly scenes: readonly (Scene | null)[];
   readonly sentences: readonly string[];
@@ -307,6 +309,8 @@ export interface ComparisonSummary extends RepeatRecipe {
   /** The site, the seeds and the limits. */
   readonly site: string;
   readonly table: Table;
+  /** Its figures and the conclusion, for saving. */
+  readonly csv: string;
   readonly footnote: string;
   /** The conclusion, as a terminal words it. */
   readonly sentences: readonly string[];

@@ -1,6 +1,5 @@
 /** Buttons that save what a page has computed. */
 import type { Answer } from "../../../../reports/answer/answer.ts";
-import { tableCsv } from "../../../../reports/answer/csv.ts";
 import { renderAnswerPage } from "../../../../reports/page/answer-page.ts";
 import { saveButton } from "./dom.ts";
 import { contentToSave } from "./input-bytes.ts";
@@ -13,10 +12,11 @@ export function createResultButtons(
   source: string,
   kind: "advice" | "results",
   answer: () => Answer,
+  csv: () => string,
 ): HTMLButtonElement[] {
   const stem = `${source.replace(/\.\w+$/, "")}-${kind}`;
   return [
-    saveButton(`${stem}.csv`, () => tableCsv(answer().tables[0]), "Save the table as CSV"),
+    saveButton(`${stem}.csv`, csv, "Save the table as CSV"),
     saveButton(`${stem}.html`, () => renderAnswerPage(answer()), "Save a report"),
   ];
 }

@@ -30,7 +30,16 @@ function renderAdvice(advice: AdviceView, logName: string, onScene: AdviceFollow
     renderTable(table, "best first", watch),
     renderGlossary(),
     make("ul", { class: "log-reasons" }, ...reasons),
-    make("p", { class: "log-saves" }, ...createResultButtons(logName, "advice", () => toAnswer(advice, logName))),
+    make(
+      "p",
+      { class: "log-saves" },
+      ...createResultButtons(
+        logName,
+        "advice",
+        () => toAnswer(advice, logName),
+        () => advice.csv,
+      ),
+    ),
   );
 }
 

@@ -37,7 +37,12 @@ export function createSharePanel(baseline: RunSpec): SharePanel {
   const commandBox = make("div", { class: "command" }, make("pre", { tabindex: "0" }, command), commandButton);
   let saveScenario = saveButton(name, () => update!.scenario);
   const copyScenario = copyButton("Copy the scenario", () => update!.scenario);
-  const resultButtons = createResultButtons(name, "results", () => toAnswer(state!, update!, instructions.textContent));
+  const resultButtons = createResultButtons(
+    name,
+    "results",
+    () => toAnswer(state!, update!, instructions.textContent),
+    () => update!.csv,
+  );
   const saving = make("p", { class: "ask-buttons" }, saveScenario, ...createFileButtons(files), ...resultButtons);
   const sharing = make(
     "details",

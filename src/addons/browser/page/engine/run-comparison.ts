@@ -13,6 +13,7 @@ import type { WorldSpec } from "../../../../../sim/world-spec.ts";
 import { bareComparison } from "../../../../features/answer/answer.ts";
 import { withAllDiagnostics } from "../../../../features/answer/answer-diagnostics.ts";
 import { layOutSummary } from "../../../../features/answer/summary.ts";
+import { summaryCsv } from "../../../../features/answer/summary-csv.ts";
 import { planStudyFromText, type StudyPlan } from "../../../../features/sweep/study-plan.ts";
 import type { BuiltWorld } from "../../../../run/plan/built-world.ts";
 import { buildWorld } from "../../../../run/setup/world.ts";
@@ -188,7 +189,10 @@ function summarise(
   const compared = before ? withChanges(summary, layOutSummary(decision, comparison), decision, before) : summary;
   const { tables, footnote } = toShortForm({ ...answer, tables: [compared] });
   const expected = studyExpectationLines(evaluateExpectations(study), new SettingNames(study), study);
-  const conclusion = conclusionLines({ ...answer, sections: section("expectations", "Expectations", expected) });
+  const sections = section("expectations", "Expectations", expected);
+  const conclusion = conclusionLines({ ...answer, sections });
+  // The page has no folder whose cell a command could repeat.
+  const warnings = answer.warnings.map((warning) => warning.replaceAll(/--cell \d+ --seed[ =]/g, "seed "));
   // Texts and generated messages have no fixed interval.
   const isSampled =
     !study.hasTexts && study.arms.some(hasSamples) && !study.arms.some(({ worlds }) => worlds.some(hasTraffic));
@@ -201,11 +205,11 @@ function summarise(
       .flat()
       .join(" "),
     table: tables[0],
+    csv: summaryCsv(decision, { ...answer, warnings, sections }, before)!,
     footnote,
     sentences: Object.values(conclusion).flat().filter(Boolean).map(keepUnitsTogether),
     meanings: explainColumns(tables.slice(0, 1)),
-    // The page has no folder whose cell a command could repeat.
-    warnings: answer.warnings.map((warning) => warning.replaceAll(/--cell \d+ --seed[ =]/g, "seed ")),
+    warnings,
     derived: derivedLines(study.derived),
     scenes: inTableOrder.flatMap((summary) => {
       const scene = summary.missed?.missed

@@ -6,6 +6,7 @@ import { SettingError } from "../../../../../models/base/setting-error.ts";
 import { toLogText } from "../../../../../models/data/table/sample.ts";
 import { answerText } from "../../../../../reports/answer/terminal.ts";
 import { bestSettingOverrides } from "../../../../features/answer/best-settings.ts";
+import { adviceCsv } from "../../../../features/answer/summary-csv.ts";
 import { logErrorSentences } from "../../../../input/log/log-error.ts";
 import { respellText } from "../../../../loader/respell.ts";
 import { rewriteYaml } from "../../../../loader/rewrite-yaml.ts";
@@ -175,7 +176,8 @@ function createStepReporter(report: (words: string) => void): RoundsOptions["onP
 function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStageRunner): Omit<AdviceView, "subject"> {
   // For a preview, the number of pending simulations would not describe its basis.
   const missing = advice.isUnconfirmed && advice.missing ? "it is not yet confirmed" : advice.missing;
-  const { headline, sentences: notes, validation } = buildPageAdvice({ ...advice, missing });
+  const pageAdvice = buildPageAdvice({ ...advice, missing });
+  const { headline, sentences: notes, validation } = pageAdvice;
   const sentences = validation === undefined ? notes : [...notes, validation.text];
   const text = runner.scenarioOf(advice.isUnconfirmed ? "look" : "judge")!;
   const request = { file: "scenario.yaml", seed: advice.study.seeds[0], set: bestSettingOverrides(advice.best) };
@@ -184,7 +186,8 @@ function toAdviceView(advice: AdviceResult, log: UploadedLog, runner: MemoryStag
   const simulated = { asked: spec, seeds: advice.study.seeds };
   const scenes = tableColumns(advice).map((summary) => missedAlarmScene(summary, advice.best, simulated));
   const silence = suppressionScene(advice, simulated);
-  return { headline, sentences, table: adviceTable(advice), scenes, silence, asked: spec };
+  const csv = adviceCsv(advice.conclusion, pageAdvice);
+  return { headline, sentences, table: adviceTable(advice), csv, scenes, silence, asked: spec };
 }
 
 /** Converts input errors to a `Refusal`; returns other errors unchanged. */

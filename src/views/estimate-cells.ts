@@ -1,9 +1,9 @@
 /** The columns in which every CSV has a figure and its qualifiers. */
 
-import type { CsvCell } from "../../../reports/csv.ts";
-import { metricColumn } from "../../run/metrics/metric-columns.ts";
-import { readingUnitOf, type SensorUnits } from "../../run/metrics/registry.ts";
-import { type Estimate, type IntervalMethod, metricMethod, statisticOfMetric } from "../../study/estimate.ts";
+import type { CsvCell } from "../../reports/csv.ts";
+import { metricColumn } from "../run/metrics/metric-columns.ts";
+import { readingUnitOf, type SensorUnits } from "../run/metrics/registry.ts";
+import { type Estimate, type IntervalMethod, metricMethod, statisticOfMetric } from "../study/estimate.ts";
 
 export const ESTIMATE_COLUMNS = [
   ...["metric", "mean", "low", "high"],

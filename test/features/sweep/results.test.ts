@@ -40,6 +40,16 @@ const cell = (protocol, value, index = 0) => ({
 });
 
 describe("the list of a sweep's results", () => {
+  it.each([
+    [120, "inf"],
+    [null, ""],
+  ])("tells a lost alarm from none: one that began at %s has the delay '%s'", async (slowestAlarmAtS, delay) => {
+    const metrics = { ...mqttMetrics, alarmDelayS: null, slowestAlarmAtS };
+    const store = await madeStore(newPath(), madeCells(1), madeSeeds(1), metrics);
+    expect(tableOf(store).map(({ alarmDelayS }) => alarmDelayS)).toEqual([delay, delay]);
+    store.close();
+  });
+
   it("is byte-identical for any order and batching of the results", async () => {
     const seeds = madeSeeds(11);
     const whole = await madeStore(newPath(), madeCells(3), seeds, mqttMetrics);

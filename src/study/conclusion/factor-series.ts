@@ -133,7 +133,8 @@ function listFailedEntries({ arms, entries, rule }: GroupDecision): readonly Dec
   }));
 }
 
-function findLeaders({ entries, leads, contender, rule }: GroupDecision): readonly string[] {
+function findLeaders({ outcome, leaders, entries, leads, contender, rule }: GroupDecision): readonly string[] {
+  if (outcome === "winner") return [leaders[0].arm.protocol];
   if (!entries.some(isEligible) || contender?.isLaterQualityUnknown) return [];
   // One seed has no test, so its values decide.
   const unbeaten =

@@ -175,6 +175,7 @@ function leaderLines({ path, others, points }: FactorSeries, { study, rule }: De
       study,
     );
   const isInDoubt = ({ leaders, group }: FactorPoint): boolean =>
+    group.outcome === "undecided" &&
     group.entries.some((entry) => leaders.includes(entry.arm.protocol) && statusOf(entry) !== "met");
   const isOpen = ({ leaders, group }: FactorPoint): boolean =>
     leaders.length === 0 && group.entries.some((entry) => mayQualify({ group, entry }));

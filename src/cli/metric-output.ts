@@ -101,7 +101,8 @@ export const loadOutput = Effect.fnUntraced(function* (folder: string, request: 
     yield* printToStderr(
       `The table of nodes has no ${request.facets.length > 0 ? "panels" : request.metric}, so this shows each whole network against its median hop count, as --by hops.p50 does.`,
     );
-  const study = yield* attempt(() => plots.loadStudy(folder, metrics));
+  const { withAdvisedStatistic } = yield* Effect.promise(() => import("../features/sweep/advice-file.ts"));
+  const study = yield* attempt(async () => withAdvisedStatistic(folder, await plots.loadStudy(folder, metrics)));
   const output: StudyOutput = yield* attempt(async () => plots.buildOutput(study, request), toPlotFailure);
   return { study, metrics, output };
 });

@@ -203,7 +203,7 @@ function reliabilityWarnings({ study, groups }: Decision): Diagnostic[] {
 }
 
 function exhaustionWarnings(study: Study, decision: Decision): Diagnostic[] {
-  if (study.isUntilCertain !== true || study.missing !== undefined || isCertain(decision)) return [];
+  if (decision.study.isUntilCertain !== true || study.missing !== undefined || isCertain(decision)) return [];
   const seeds = 2 * (study.added ?? study).seeds.length;
   return [diagnose("seeds-exhausted", `The seeds ran out before the ranking was certain; try --seeds ${seeds}.`)];
 }

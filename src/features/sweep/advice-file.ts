@@ -17,5 +17,13 @@ export function loadAdvice(folder: string, study: Study): { readonly study: Stud
   if (!existsSync(file)) return { study };
   const advice = JSON.parse(readFileSync(file, "utf8")) as StudyAdvice;
   const part = selectAdvisedArms(study, advice);
-  return part === undefined ? { study } : { study: part, advice };
+  return part === undefined ? { study } : { study: asAdvised(part), advice };
 }
+
+/** A folder's whole study, with the statistic of its recommendation if it has one. */
+export function withAdvisedStatistic(folder: string, study: Study): Study {
+  return loadAdvice(folder, study).advice ? asAdvised(study) : study;
+}
+
+/** Advice stops once it is certain, so all figures of its results are medians. */
+const asAdvised = (study: Study): Study => ({ ...study, isUntilCertain: true });

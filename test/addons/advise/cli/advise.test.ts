@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { parse as parseCsv } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { proseLines } from "../../../../reports/terminal-text.ts";
@@ -97,6 +98,23 @@ describe("the advice for a log", () => {
     expect(stdout.replace(/\s+/g, " ")).toContain(headline);
     expect((await called("report", out)).code).toBe(0);
     expect(headlineIn(out)).toBe(headline);
+  });
+
+  it("has medians over the same seeds in the terminal, the page's CSV, its explorer and a metric's report", async () => {
+    const [{ worlds }] = advice.arms;
+    expect(stdout).toContain(`medians over ${worlds} seeds`);
+    const page = readFileSync(join(out, "report.html"), "utf8");
+    expect(page).not.toMatch(/means over seeds/i);
+    const saved = decodeURIComponent(/href="data:[^,]*,([^"]*)" download="summary.csv"/.exec(page)![1]);
+    const { stdout: printed } = await called("report", out, "--metric", "updates", "--format", "csv");
+    const [own, reported] = [saved, printed].map((text) =>
+      parseCsv(text, { columns: true, bom: true })
+        .filter(({ metric, baseline }) => metric === "updates" && !baseline)
+        .map(({ protocol, mean, n, statistic }) => [protocol, mean, n, statistic].join())
+        .sort(),
+    );
+    expect(own).toEqual(reported);
+    expect(own[0]).toContain(`,${worlds},median`);
   });
 
   it("includes a valid scenario with the given node count", () => {

@@ -3,8 +3,6 @@ import { count, digitsBelowHundred, NOT_AVAILABLE, roundOutward } from "../../mo
 import type { Cell, Column, Measured } from "./answer.ts";
 
 const DIGITS = 3;
-/** Extra decimals shown for a narrow interval. */
-const EXTRA_DECIMALS_MAX = 1;
 
 function decimalPlaces(value: number): number {
   return value === 0 ? 0 : Math.min(20, Math.max(0, DIGITS - 1 - Math.floor(Math.log10(Math.abs(value)))));
@@ -35,11 +33,11 @@ export function threeDigits(value: number): string {
 
 /**
  * A value and the ends of its interval, which are rounded outwards.
- * @param isPrecise for details: all digits before the point, and one more decimal for a narrow interval; otherwise three digits
+ * @param isPrecise for details: all digits before the point; otherwise three digits. Smaller values are rounded alike everywhere.
  */
 export function formatMeasured(measured: Measured, isPrecise = false): MeasuredText {
   if (measured.objection !== undefined) return { value: NOT_AVAILABLE };
-  const text = formatNumbers(measured, isPrecise);
+  const text = formatNumbers(measured, isPrecise && Math.abs(measured.value) >= 10 ** DIGITS);
   const { isNearLimit, mark = "", remark } = measured;
   const value =
     (isNearLimit ? Number(measured.value.toPrecision(Math.max(5, digitsBelowHundred(measured.value)))) : text.value) +
@@ -69,12 +67,9 @@ function formatNumbers({ value, low, high }: Measured, isPrecise: boolean): Meas
   const radius = Math.max(value - low, high - value);
   if (radius === 0) return { value: plain(value), low: plain(low), high: plain(high), margin: "±0" };
   const size = value === 0 ? radius : value;
-  const isNarrow = Math.abs(value) < 10 ** DIGITS && radius < 10 ** -decimalPlaces(size);
   // A share of 100 % keeps the decimal of its lower end.
   const extra = extraDigits(value);
-  const decimals = isPrecise
-    ? decimalPlaces(size) + Math.max(extra, isNarrow ? EXTRA_DECIMALS_MAX : 0)
-    : thirdDigitPlace(0.999 * size) + extra;
+  const decimals = isPrecise ? 0 : thirdDigitPlace(0.999 * size) + extra;
   const placeOf = (figure: number) =>
     isPrecise || figure === 0 ? decimals : Math.min(decimals, thirdDigitPlace(figure) + extra);
   const print = (figure: number) => fixed(figure, Math.max(0, placeOf(figure)));

@@ -52,6 +52,8 @@ export interface Contrast {
   readonly metric: string;
   /** The two means, in the metric's unit. */
   readonly values: readonly [number, number];
+  /** Present if either is a lifetime that ends at the shelf life in some seeds. */
+  readonly areCapped?: readonly [boolean, boolean];
   /** For a cost: the first ÷ the second, paired by seed. A lifetime at its shelf life has none. */
   readonly ratio?: Estimate;
   /** How the first fares; absent for a cost without a ratio, and for the messages saved, which only the misses can judge. */
@@ -61,12 +63,13 @@ export interface Contrast {
 }
 
 /** A contrast from the other side's view. */
-export function reverseContrast({ values, ratio, outcome, ...rest }: Contrast): Contrast {
+export function reverseContrast({ values, areCapped, ratio, outcome, ...rest }: Contrast): Contrast {
   const { interval } = ratio ?? {};
   const inverse = interval && { interval: { low: 1 / interval.high, high: 1 / interval.low } };
   return {
     ...rest,
     values: [values[1], values[0]],
+    ...(areCapped && { areCapped: [areCapped[1], areCapped[0]] }),
     ...(ratio && { ratio: { ...ratio, mean: 1 / ratio.mean, ...inverse } }),
     ...(outcome && { outcome: ({ better: "worse", worse: "better", alike: "alike" } as const)[outcome] }),
   };
@@ -125,9 +128,11 @@ export function contrast(
   [aspect, metric]: readonly [Aspect, string],
   { method, margin, openMetric }: PairRule,
 ): Contrast | undefined {
-  const [own, other] = [a, b].map((arm) => estimateMetric(arm, metric, method)?.mean);
+  const [own, other] = [a, b].map((arm) => estimateMetric(arm, metric, method));
   if (own === undefined || other === undefined) return undefined;
-  const measured = { aspect, metric, values: [own, other] } as const;
+  const caps =
+    (own.capped || other.capped) && ({ areCapped: [own.capped !== undefined, other.capped !== undefined] } as const);
+  const measured = { aspect, metric, values: [own.mean, other.mean], ...(caps || {}) } as const;
   if (aspect === "saved") return measured;
   if (isQuality(aspect)) {
     const { factor, amount } = QUALITIES[aspect];

@@ -6,7 +6,7 @@ import { shortenLabels } from "../charts/short-labels.ts";
 import { lineStyles } from "./line-styles.ts";
 import { CHARACTER_WIDTH, type Figure, type FigureMark, framedSpec, valueAxis } from "./vega-specs.ts";
 
-/** A bar, coloured by its `line`. A mean that is infinite, or NaN for unknown, is shown as text only. */
+/** A bar, coloured by its `line`. An infinite mean gets an outline that is longer than any bar, and NaN, for unknown, only a text. */
 export interface BarMark extends Omit<FigureMark, "x"> {
   readonly label: string;
   /** The heading of its group; "" for none. */
@@ -27,6 +27,9 @@ const GAP_PX = 4;
 const LABEL_MAX_PX = 145;
 /** The characters that fit the width. Headings are bold, and so wider. */
 const LENGTH_MAX = { label: 60, heading: 54 };
+/** The outline of an infinite mean, as a multiple of the longest bar. Our choice. */
+const INFINITE_LENGTH = 1.3;
+const OUTLINE = { filled: false, strokeWidth: 1, strokeDash: [3, 2] };
 /** A halo keeps it visible on any bar. */
 const WHISKER = [
   { type: "rule", strokeWidth: 2.2, color: PALETTES.light.background },
@@ -46,6 +49,7 @@ export function barSpec({ marks: bars, lines, yTitle, ...frame }: BarFigure): To
   );
   const labels = bars.map(({ mark = "" }, i) => `${names[i]} ${mark}`.trimEnd());
   const isStacked = widthOf(labels) > LABEL_MAX_PX;
+  const beyond = INFINITE_LENGTH * Math.max(0, ...bars.map(({ mean, high = mean }) => high).filter(Number.isFinite));
   let rows = 0;
   const marks = bars.map((bar, i) => {
     const { mean, high = mean } = bar;
@@ -54,7 +58,8 @@ export function barSpec({ marks: bars, lines, yTitle, ...frame }: BarFigure): To
     const labelRow = isStacked ? rows++ : rows;
     const text = cellText(Number.isNaN(mean) ? null : { ...bar, value: mean, mark: "" }, "short");
     const end = Number.isFinite(high) ? Math.max(0, high) : 0;
-    return { ...bar, heading, headingRow, label: labels[i], labelRow, row: rows++, text, end };
+    const infinite = mean === Infinity && { end: beyond, isInfinite: true };
+    return { ...bar, heading, headingRow, label: labels[i], labelRow, row: rows++, text, end, ...infinite };
   });
   const rowPx = Math.max(ROW_PX.min, Math.min(ROW_PX.max, HEIGHT_PX / rows));
   const range = [isStacked ? 0 : widthOf(labels), WIDTH_PX - widthOf(marks.map(({ text }) => text))];
@@ -70,6 +75,15 @@ export function barSpec({ marks: bars, lines, yTitle, ...frame }: BarFigure): To
         color: lineStyles(lines, frame).color,
       },
     },
+    ...(bars.some(({ mean }) => mean === Infinity)
+      ? [
+          {
+            transform: [{ filter: "datum.isInfinite" }],
+            mark: { type: "bar", orient: "horizontal", height: 0.65 * rowPx, ...OUTLINE },
+            encoding: { x: { ...x("end"), stack: null }, y: y("row"), color: lineStyles(lines, frame).color },
+          },
+        ]
+      : []),
     ...(marks.some(({ low }) => low !== undefined)
       ? WHISKER.map((mark) => ({ mark, encoding: { x: x("low"), x2: { field: "high" }, y: y("row") } }))
       : []),

@@ -51,6 +51,8 @@ export interface Figure extends FigureStyle {
   readonly panels: readonly string[];
   readonly lines: readonly string[];
   readonly marks: readonly FigureMark[];
+  /** The points whose value is infinite, as where an event never came. Each gets "∞" above its panel's values. */
+  readonly infinite?: readonly Pick<FigureMark, "panel" | "line" | "x">[];
   /** Printed below: the method of the intervals. */
   readonly note: string;
 }
@@ -81,6 +83,13 @@ export function isLogarithmic(values: readonly number[]): boolean {
 export const MARKS = "marks";
 const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
 const GUIDE = { type: "rule", strokeWidth: 0.7, strokeDash: [3, 2] };
+const INFINITY = {
+  type: "text",
+  text: "∞",
+  y: -3,
+  fontSize: 1.5 * FONT_SIZE,
+  dx: { expr: `${FONT_SIZE} * datum.infinite` },
+};
 /** Hides the points of reference curves. */
 const pointMark = (marks: readonly Pick<FigureMark, "isReference">[]) =>
   marks.some(({ isReference }) => isReference) ? { ...POINT, opacity: { expr: "datum.isReference ? 0 : 1" } } : POINT;
@@ -143,7 +152,7 @@ function footnoteLayer(position: object, transform: readonly object[] = []) {
 }
 
 /** One metric against one parameter, with its data and style inside. */
-export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec {
+export function figureSpec({ x, yTitle, lines, infinite = [], ...frame }: Figure): TopLevelSpec {
   const { marks } = frame;
   const { width } = panelGrid(frame);
   const { color, strokeDash, shape } = lineStyles(lines, frame);
@@ -195,6 +204,20 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
       mark: GUIDE,
       encoding: field === "limit" ? { y: y(field) } : { ...position, color },
     }));
+  const beyond = infinite
+    .filter(({ panel }) => frame.panels.includes(panel))
+    .map(({ panel, line, x }, at, all) => ({
+      ...{ panel, line, x },
+      // Those of several lines stand side by side.
+      infinite: all.slice(0, at).filter((other) => other.panel === panel && other.x === x).length,
+    }));
+  const infiniteLayers = [varying, constant]
+    .filter((transform) => beyond.some(({ x }) => (x === null) === (transform === constant)))
+    .map((transform) => ({
+      transform: [...transform, { filter: "isValid(datum.infinite)" }],
+      mark: { ...INFINITY, ...(transform === constant && { x: FONT_SIZE }) },
+      encoding: { ...(transform === varying && position), color },
+    }));
   const entries = lines.map((line) => ({
     line,
     hasShape: varyingLines.has(line) && isSimulated(line, marks),
@@ -202,6 +225,7 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
   }));
   return framedSpec({
     ...frame,
+    marks: [...marks, ...beyond],
     entries: isAxisOfLines ? [] : entries,
     layer: [
       minimumSpanLayer({ y: y("mean") }),
@@ -209,6 +233,7 @@ export function figureSpec({ x, yTitle, lines, ...frame }: Figure): TopLevelSpec
       ...layer.filter(hasMarks),
       ...hollowLayers,
       ...footnoteLayers,
+      ...infiniteLayers,
     ],
   });
 }

@@ -30,7 +30,7 @@ import { writeHeadline } from "../../views/conclusion/headline.ts";
 import { type GroupRun, loadName, writeReason } from "../../views/conclusion/reason.ts";
 import { writeQuestion } from "../../views/conclusion/target-text.ts";
 import { DERIVED_TITLE, derivedLines } from "../../views/derived-text.ts";
-import { ArmNames, armNames, titleOrKey } from "../../views/protocols/arm-names.ts";
+import { ArmNames, armNames } from "../../views/protocols/arm-names.ts";
 import { encoderTables } from "../../views/run/encoder-tables.ts";
 import { expectationLines } from "../../views/run/expectation-text.ts";
 import { formatRunNotes } from "../../views/run/run-notes.ts";
@@ -44,7 +44,7 @@ import { type MatchedContext, matchedContext, matchedTable, unreachedWarnings } 
 import { metricsTable } from "./metrics-table.ts";
 import { misreadSections } from "./misread-lists.ts";
 import { stateTables, stateWarnings, withHeldOutCaveats } from "./state-tables.ts";
-import { methodText, siteFacts, uninformedWarnings } from "./study-text.ts";
+import { choosingNotes, methodText, siteFacts, uninformedWarnings } from "./study-text.ts";
 import { withSummary } from "./summary.ts";
 import { type ComparisonContext, comparisonTable, explainingTables, referenceTables } from "./tables.ts";
 
@@ -63,9 +63,10 @@ export function comparisonAnswer(
 
 /** An answer's notes as a section of details. */
 export function notesSection(id: string, { diagnostics = [] }: Answer, study: Study): readonly Section[] {
+  const names = new ArmNames(study);
   const titled = diagnostics.map((diagnostic) => ({
     ...diagnostic,
-    protocol: diagnostic.protocol && titleOrKey(study, diagnostic.protocol),
+    protocol: diagnostic.protocol && names.protocol(diagnostic.protocol),
   }));
   return section(id, "Notes", diagnosticLines(titled, "note"), true);
 }
@@ -87,10 +88,13 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
   const unknown = (study.references ?? []).map(({ protocol }) => protocol).filter((name) => !simulated.has(name));
   const hasRatios = groups.some(({ pairs }) => pairs.length > 0);
   const alarmCounts = groups.length === 0 ? [] : alarmSentences(decision);
+  // The steps of the attribution are those of the summary, on its seeds.
+  const withSeeds = (table: Table): Table =>
+    table.id === "attribution" ? table : { ...table, notes: [...choosingNotes(context.study.arms), ...table.notes] };
   const details = (): Table[] => [
-    ...mainTables(context, atEqualError),
-    ...referenceTables(context),
-    ...explainingTables(context, decision),
+    ...[...mainTables(context, atEqualError), ...referenceTables(context), ...explainingTables(context, decision)].map(
+      withSeeds,
+    ),
     ...stateTables(context, decision),
   ];
   return {
@@ -121,7 +125,7 @@ export function bareComparison(study: Study, decision: Decision, comparison: Stu
       ...limitSections(decision),
       ...misreadSections(context),
       ...section("causes", "From MQTT to Resonance", [causesSentence(decision) ?? []].flat(), true),
-      ...section("alarms", `Alarms in the log, with ${best?.protocol}`, alarms, true),
+      ...section("alarms", `Alarms in the log, with ${best && context.names.protocol(best.protocol)}`, alarms, true),
     ],
     figures: [],
     ...showDiagnostics([

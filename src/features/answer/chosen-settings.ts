@@ -26,7 +26,7 @@ export function bestSettingLines(decision: Decision): readonly string[] {
       const settings = cellOverrides(chosenSettings(entry)).join(", ");
       return settings === ""
         ? []
-        : `${[names.settings(factors), entry.arm.protocol].filter(Boolean).join(", ")}: ${settings}`;
+        : `${[names.settings(factors), names.protocol(entry.arm.protocol)].filter(Boolean).join(", ")}: ${settings}`;
     }),
   );
   return lines.length === 0 ? [] : [...lines, choiceText(decision)];

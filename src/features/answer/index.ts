@@ -26,7 +26,7 @@ export { chosenRunOverrides } from "./best-settings.ts";
 export { matchedAnswer, unreachedWarnings } from "./matched-answer.ts";
 export { findMissedAlarmScene } from "./missed-alarm-scene.ts";
 export { outlierCommands, type RunCommands } from "./outliers.ts";
-export { gridFacts, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
+export { choosingNotes, gridFacts, methodText, studyFacts, uninformedWarnings } from "./study-text.ts";
 export { layOutSummary } from "./summary.ts";
 export { adviceCsv, summaryCsv } from "./summary-csv.ts";
 export { interimHeadline, pageAnswer, sweepAnswer } from "./sweep-answer.ts";

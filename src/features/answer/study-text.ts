@@ -10,7 +10,7 @@ import { variedPaths } from "../../scenario/sweep/axis.ts";
 import { isInference } from "../../study/candidates.ts";
 import { findUninformedArms, toShownError } from "../../study/error-metric.ts";
 import { estimateMetric, type IntervalMethod, metricMethod } from "../../study/estimate.ts";
-import { completedRuns, hasFind, parametersOf, type Study } from "../../study/study.ts";
+import { type Arm, completedRuns, hasFind, parametersOf, type Study } from "../../study/study.ts";
 import { variesNodeCount, variesSiteFile } from "../../study/swept-values.ts";
 import { footingOf } from "../../study/versus/footing.ts";
 import { formatJudgedShare } from "../../views/conclusion/ratio-text.ts";
@@ -38,6 +38,13 @@ export function methodText(method: IntervalMethod, metrics: readonly string[], h
   const alarms = metrics.includes(MISSED_ALARMS) ? "; missed alarms: pooled, Wilson's interval with design effect" : "";
   const delays = metrics.includes(ALARM_DELAY) ? `; alarm delay: ${SLOWEST}` : "";
   return `${name}${shares}${ratios}${alarms}${delays}.`;
+}
+
+/** The sentence for figures on the seeds that chose the settings; none for others. */
+export function choosingNotes(arms: readonly Pick<Arm, "seedSet">[]): readonly string[] {
+  return arms.some(({ seedSet }) => seedSet === "choosing")
+    ? ["These seeds chose the settings; the summary has fresh ones."]
+    : [];
 }
 
 const RADIO_NAMES: ReadonlyMap<string, string> = new Map([

@@ -1,13 +1,13 @@
 /** Assembles the summary of a run or sweep: its tables, limits and footnote. */
 
 import { formatShare } from "../../../models/base/number-format.ts";
-import { joinList } from "../../../models/base/text-format.ts";
+import { capital, joinList } from "../../../models/base/text-format.ts";
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
-import { isAbsoluteError, LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
+import { ALARM_DELAY, isAbsoluteError, LIFETIME, MEAN_CURRENT } from "../../run/metrics/registry.ts";
 import type { RunResult } from "../../run/result/result.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, findWorstMiss, hasChoice, hasRivals, STUDY_ALPHA } from "../../study/conclusion/index.ts";
-import type { IntervalMethod } from "../../study/estimate.ts";
+import { type IntervalMethod, statisticOf } from "../../study/estimate.ts";
 import { hasFind, parametersOf, type Study } from "../../study/study.ts";
 import { filterPathOf } from "../../study/threshold.ts";
 import { compareSides } from "../../study/versus/versus.ts";
@@ -21,7 +21,7 @@ import { inSummary, limitColumn, limitLabel } from "../../views/protocols/metric
 import { searchNotes } from "../../views/study/search-text.ts";
 import { basisText } from "../../views/summary/basis-text.ts";
 import type { SummaryLayout } from "../../views/summary/changes.ts";
-import { chooseColumns, leadingMetrics, workloadMetrics } from "../../views/summary/columns.ts";
+import { chooseColumns, leadingMetrics, type SummaryColumn, workloadMetrics } from "../../views/summary/columns.ts";
 import { crossTables } from "../../views/summary/cross-tables.ts";
 import { effectLines, findEffects } from "../../views/summary/effect-text.ts";
 import { rotationNotes, trainingNotes } from "../../views/summary/encoder-notes.ts";
@@ -141,7 +141,7 @@ export function withSummary(
     ...(effects.length > 0 && { effects }),
     ...(versusText && { versus: versusText }),
     limits: isAsked ? writeLimits(decision, columns) : undefined,
-    footer: crossed.length === 0 ? INTERVAL_NOTES[rule.method] : "",
+    footer: statisticNote(rule.method, crossed.length === 0 ? columns : [], crossed.length === 0),
     basis: basisText(study, hasEnergy),
   };
 }
@@ -164,11 +164,13 @@ function withNote(table: Table, note: string): Table {
 /** The footnote advises on this many ranges, the leaders' first. Our choice. */
 const RANGE_NOTES_MAX = 2;
 
-const INTERVAL_NOTES: { readonly [method in IntervalMethod]: string } = {
-  none: "One seed has no intervals.",
-  student: "Intervals are 95 % CIs over seeds.",
-  "anytime-valid": "Figures are medians over seeds, with anytime-valid 95 % intervals.",
-};
+/** Names the statistic of some columns, and their intervals. */
+function statisticNote(method: IntervalMethod, columns: readonly SummaryColumn[], hasIntervals: boolean): string {
+  if (method === "none") return hasIntervals ? "One seed has no intervals." : "";
+  const hasDelay = columns.some(({ metric, isDetail }) => metric === ALARM_DELAY && !isDetail);
+  const intervals = method === "student" ? ", with 95 % CIs" : ", with anytime-valid 95 % intervals";
+  return `${capital(statisticOf(method))}s over seeds${hasDelay ? " (alarm delay: the worst)" : ""}${hasIntervals ? intervals : ""}.`;
+}
 
 function asDetail(table: Table, decision: Decision): Table {
   if (table.id === "references") return { ...table, followsSummary: "always" };

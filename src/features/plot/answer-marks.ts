@@ -11,7 +11,7 @@ import {
   hasRivals,
   isEligible,
 } from "../../study/conclusion/index.ts";
-import { type Estimate, estimateMetric } from "../../study/estimate.ts";
+import { type Estimate, estimateMetric, isAtCap } from "../../study/estimate.ts";
 import type { Arm } from "../../study/study.ts";
 import { footingOf } from "../../study/versus/footing.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -22,6 +22,7 @@ import { BORDERLINE, INELIGIBLE, markField, marksKey, remarksNote } from "./poin
 
 interface ObjectiveMark extends Omit<BarMark, "label" | "heading">, Pick<CurveMark, "isChosen"> {
   readonly protocol: string;
+  readonly seedSet?: NonNullable<Estimate["seedSet"]>;
 }
 
 /** An estimate in an axis's unit: NaN if it is unknown, and without an unbounded interval. */
@@ -30,7 +31,7 @@ export function scaleEstimate(
   perBase: number,
 ): Pick<BarMark, "mean" | "low" | "high"> & { readonly remark?: string } {
   const { mean = Number.NaN, interval } = estimate ?? {};
-  const isBounded = interval !== undefined && Number.isFinite(interval.high - interval.low);
+  const isBounded = interval !== undefined && !isAtCap(estimate!) && Number.isFinite(interval.high - interval.low);
   return {
     mean: mean * perBase,
     ...(isBounded && { low: interval.low * perBase, high: interval.high * perBase }),
@@ -78,10 +79,11 @@ export class AnswerMarks {
   #mark(arm: Arm, judged: string): ObjectiveMark {
     const { question, method } = this.#decision.rule;
     const status = this.#decision.isAsked ? judged : "";
-    const { protocol, hasFailed } = arm;
+    const { protocol, hasFailed, seedSet } = arm;
     return {
       panel: "",
       protocol,
+      ...(seedSet && { seedSet }),
       line: this.names.protocol(protocol),
       ...scaleEstimate(estimateMetric(arm, question.objective, method), this.#column.perBase),
       ...markField(status, hasFailed),
@@ -99,9 +101,13 @@ export class AnswerMarks {
       marks.some(({ low }) => low !== undefined) && "95 % intervals",
     ].filter(Boolean);
     const hasSymbols = marks.some((mark) => "x" in mark);
+    const { fresh = [] } = Object.groupBy(marks, ({ seedSet = "all" }) => seedSet);
     const notes = [
       reading.length > 0 && `${reading.join("; ")}.`,
       marksKey(marks, hasSymbols),
+      fresh.length > 0 &&
+        fresh.length < marks.length &&
+        "The chosen settings are from fresh seeds, and the others from the seeds that chose them.",
       hasSymbols && remarksNote(marks),
       !rule.comparesSettings && groups.some((group) => countLinks(group) > 1) && "The protocols use different links.",
       remark,

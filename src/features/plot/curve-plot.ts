@@ -14,7 +14,7 @@ import { BY_COLUMNS, ESTIMATE_COLUMNS, estimateCells, referenceCells, unitOf } f
 import { ArmNames } from "../../views/protocols/arm-names.ts";
 import { remarkOn } from "../../views/protocols/metric-column.ts";
 import { SettingNames } from "../../views/study/setting-names.ts";
-import { estimateCell, FAILED_NOTE, gridFacts, methodText, type ScaledColumn, studyColumn } from "../answer/index.ts";
+import { estimateCell, FAILED_NOTE, gridFacts, type ScaledColumn, studyColumn } from "../answer/index.ts";
 import { facetNameParts, figureName, findFacetAxes, PlotError } from "./layout.ts";
 import {
   axisPaths,
@@ -22,6 +22,7 @@ import {
   figureNote,
   lineColours,
   pickParameters,
+  plotMethod,
   plotWarnings,
   unmeasuredError,
 } from "./plot.ts";
@@ -128,7 +129,7 @@ export function curveAnswer({ study, name, x, y, points, panels }: CurvePlot): A
     title: study.title,
     facts: gridFacts(study),
     tables: [table],
-    method: methodText(intervalMethod(study), metrics),
+    method: plotMethod(study, metrics),
     ...plotWarnings(
       study,
       metrics,

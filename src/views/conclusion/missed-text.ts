@@ -57,12 +57,8 @@ export function missedAlarmSentences(arms: readonly Arm[], nameOf: (arm: Arm) =>
     return [`${subject} miss alarms. At worst, ${atWorst}.`];
   }
   const clear = rows.filter(({ missed }) => missed === 0);
-  const clauses = [
-    first,
-    ...others.map((row) => `${nameOf(row.arm)} ${row.total === worst.total ? count(row.missed) : share(row)}`),
-    ...(clear.length > 0 ? [`${clear.length > 1 ? "the others" : nameOf(clear[0].arm)} none`] : []),
-  ];
-  return [`${clauses.length === 2 ? clauses.join(", and ") : joinList(clauses)}.`];
+  const none = clear.length > 1 ? "the others miss none" : clear.map(({ arm }) => `${nameOf(arm)} misses none`);
+  return [`${[first, others.map((row) => `${nameOf(row.arm)} misses ${share(row)}`), none].flat(2).join("; ")}.`];
 }
 
 /** Follows the sentence on one row's lost alarm, which would otherwise blame that row alone. */

@@ -30,7 +30,7 @@ const namesIn = (text) => text.match(/Ann|Bob|Cy|Di|Ed/gu);
 it.each([
   { missed: [0, 4, 0], names: ["Bob"], figures: [4, 40] },
   { missed: [0, 4], names: ["Bob", "Ann"], figures: [4, 40] },
-  { missed: [1, 4, 0, 0], names: ["Bob", "Ann"], figures: [4, 40, 1] },
+  { missed: [1, 4, 0, 0], names: ["Bob", "Ann"], figures: [4, 40, 1, 40] },
   { missed: [1, 2, 5, 3, 0], names: ["Cy"], figures: [4, 5, 5, 40] },
   { missed: [2, 2, 2, 2], names: null, figures: [2, 40] },
   { missed: [1, 4, 4, 4, 0], names: null, figures: [4, 5, 3, 4, 40] },

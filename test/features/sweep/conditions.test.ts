@@ -234,6 +234,7 @@ describe("without tune", () => {
       chartData: {},
       answer,
       chart: undefined,
+      explainColumns: () => [],
       colours: new Map(),
     } as never);
     const [lead, rest] = page.split('id="table"');

@@ -2,7 +2,10 @@
 
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { runAnswer } from "../../../src/features/answer/answer.ts";
+import { summaryCsv } from "../../../src/features/answer/summary-csv.ts";
 import type { RunResult } from "../../../src/run/result/result.ts";
+import { concludeStudy } from "../../../src/study/conclusion/index.ts";
+import { runAsStudy } from "../../../src/study/single-run-study.ts";
 import { buildRunCharts, whyCharts } from "../../../src/views/charts/run-charts.ts";
 import { type PageInput, renderPage } from "../../../src/views/run/run-page.ts";
 import { madeResult, madeTables } from "../charts/synthetic.ts";
@@ -31,9 +34,12 @@ export const provenance: PageInput["provenance"] = {
 
 /** Renders the page of the synthetic run, with overrides. */
 export function samplePage(changes: Partial<PageInput> = {}): string {
+  const result = changes.result ?? pageResult;
+  const answer = runAnswer(result);
   return renderPage({
-    result: pageResult,
-    answer: runAnswer(changes.result ?? pageResult),
+    result,
+    answer,
+    summaryCsv: summaryCsv(concludeStudy(runAsStudy(result)), answer),
     charts: pageCharts,
     whyIds,
     provenance,

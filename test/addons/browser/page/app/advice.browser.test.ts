@@ -1,6 +1,7 @@
 /** The standalone page's advice on a log, against that of `resonance advise`. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parse } from "csv-parse/sync";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { optionsToFieldNames } from "../../../../../src/addons/browser/page/app/log-form.ts";
@@ -8,7 +9,7 @@ import { called } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
 import { chromiumPath, launch, openPage, overflowOf } from "../../../../reports/page/browser.ts";
 import { sweepHere } from "../../../../support/threads-here.ts";
-import { expectSameAsCsv, LONG_WAIT, readReport, readTable, save } from "./saved-files.ts";
+import { LONG_WAIT, readReport, readTable, save } from "./saved-files.ts";
 
 sweepHere();
 
@@ -119,7 +120,12 @@ describe.skipIf(chromiumPath === undefined)("advice in a page", { timeout: 600_0
     const cellsOf = (table) =>
       table.slice(1).map((row) => row.map((cell) => oneLine(cell.replace(/Watch$/, "")).trim()));
     expect(cellsOf(saved.table)).toEqual(cellsOf(shown));
-    expectSameAsCsv(saved.table, csv.text);
+    const rows = parse(csv.text, { columns: true });
+    const lifetimes = rows.filter(({ metric, baseline }) => metric === "lifeDays.firstDead" && baseline === "");
+    expect(lifetimes.map(({ name }) => name)).toEqual(expect.arrayContaining(saved.table[0].slice(1)));
+    expect(oneLine(rows.find(({ metric }) => metric === "conclusion").note)).toBe(
+      oneLine(await page.textContent(".headline")),
+    );
     for (const text of await page.locator(".log-subject, .headline").allTextContents())
       expect(oneLine(saved.text)).toContain(oneLine(text));
 

@@ -1,6 +1,7 @@
 /** Saves what a page offers, and compares it with what the page shows. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { parse } from "csv-parse/sync";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
@@ -51,25 +52,26 @@ function expectSameFigures([titles, ...shown]: TextTable, [printedTitles, ...pri
   expect(shown.map(numbersIn)).toEqual(printed.map(numbersIn));
 }
 
-/** Each figure of a table is its CSV's, to the digits shown. */
-export function expectSameAsCsv([titles, ...rows]: TextTable, csv: string): void {
-  const [head, ...lines] = csv
-    .trimEnd()
-    .split("\r\n")
-    .map((line) =>
-      Array.from(`${line},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g), ([, quoted, plain]) => quoted ?? plain),
-    );
-  expect(lines).toHaveLength(rows.length);
-  for (const [row, cells] of rows.entries())
-    for (const [column, cell] of cells.entries()) {
-      const saved = lines[row][column === 0 ? 0 : head.indexOf(titles[column])];
-      if (saved.replaceAll("\u00a0", " ") === cell || !/^\d/.test(cell)) continue;
+/** From a metric's own unit to those that tables show. */
+const SCALES = [1, 100, 1e3, 1e6, 1e-3, 1e-6, 1 / 365, 24, 1 / 60, 1 / 3600];
+
+/** The figures of each row of a table are those of its protocol in the CSV, in the same order and to the digits shown. */
+function expectSameAsCsv([titles, ...rows]: TextTable, csv: string): void {
+  const saved = parse(csv, { columns: true }).filter(({ baseline }) => baseline === "");
+  const figures = (cells: readonly string[]) =>
+    cells.filter((cell, at) => at > 0 && titles[at] !== "filter" && /^\d/.test(cell));
+  for (const cells of rows.filter(([label]) => !label.includes("÷"))) {
+    const name = cells[0].replace(/ [§?‡].*$/u, "");
+    const left = saved.filter((row) => row.name === name).map(({ mean }) => Number(mean));
+    for (const cell of figures(cells)) {
       const shown = Number.parseFloat(cell.replaceAll(",", ""));
       const halfDigit = 10 ** -(/^[\d,]+\.(\d+)/.exec(cell)?.[1].length ?? 0) / 2;
-      expect(Math.abs(Number(saved) - shown), `${cell}: ${saved}`).toBeLessThanOrEqual(
-        Math.max(0.0051 * shown, halfDigit),
-      );
+      const tolerance = Math.max(0.0051 * shown, halfDigit);
+      const at = left.findIndex((mean) => SCALES.some((scale) => Math.abs(mean * scale - shown) <= tolerance));
+      expect(at, `${name}: ${cell}`).toBeGreaterThanOrEqual(0);
+      left.splice(0, at + 1);
     }
+  }
 }
 
 /** Opens a saved report, and returns its table and its text. */

@@ -59,7 +59,7 @@ const SCALES = [1, 100, 1e3, 1e6, 1e-3, 1e-6, 1 / 365, 24, 1 / 60, 1 / 3600];
 function expectSameAsCsv([titles, ...rows]: TextTable, csv: string): void {
   const saved = parse(csv, { columns: true }).filter(({ baseline }) => baseline === "");
   const figures = (cells: readonly string[]) =>
-    cells.filter((cell, at) => at > 0 && titles[at] !== "filter" && /^\d/.test(cell));
+    cells.filter((cell, at) => at > 0 && titles[at] !== "filter" && /^\d/.test(cell) && !cell.endsWith("n/a"));
   for (const cells of rows.filter(([label]) => !label.includes("÷"))) {
     const name = cells[0].replace(/ [§?‡].*$/u, "");
     const left = saved.filter((row) => row.name === name).map(({ mean }) => Number(mean));

@@ -53,7 +53,12 @@ describe("the starter scenario", () => {
   }
 
   it("shows an alarm, commands, a sweep and another radio", () => {
-    expect(sections.map((section) => Object.keys(parse(section))[0])).toEqual(["audience", "traffic", "sweep", "radio"]);
+    expect(sections.map((section) => Object.keys(parse(section))[0])).toEqual([
+      "audience",
+      "traffic",
+      "sweep",
+      "radio",
+    ]);
   });
 
   it.each(["", ...sections])("runs, and each row delivers, with the section %j", (section) => {

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, describe, expect, it } from "vitest";
+import { sumOf } from "../../models/base/sums.ts";
 import { loadScenario } from "../../src/index.ts";
 import { run } from "../../src/run/run.ts";
 import { assertProperty, checkProperty, reach } from "../support/properties.ts";
@@ -121,6 +122,24 @@ describe("a log without a period", () => {
     expect(() => load(DOOR)).toThrow(/betweenRows/);
     expect(metricsOf(DOOR, ["resolved=true"]).deadband.updates).toBeGreaterThan(0);
   });
+
+  const loadIntervals = (intervals) => load(intervals.map((_, row) => [sumOf(intervals.slice(0, row)), row % 2]));
+
+  it("is asked if its times are irregular, even without a long pause", () => {
+    // Evenly spread from 0.1 to 2 steps, so that none is three times the typical one.
+    const intervals = Array.from({ length: 150 }, (_, row) => 0.1 + 1.9 * ((row * 0.618) % 1));
+    expect(() => loadIntervals(intervals)).toThrow(/betweenRows/);
+  });
+
+  it("differs from one with jitter, lost rows and two outages, which is not asked", () =>
+    assertProperty(
+      ["a lost row"],
+      fc.property(fc.array(fc.constantFrom(0.9, 0.95, 1, 1, 1.05, 1.1, 2), { minLength: 150 }), (intervals) => {
+        reach("a lost row", intervals.includes(2));
+        expect(() => loadIntervals(intervals.with(20, 60).with(90, 70))).not.toThrow();
+      }),
+      { numRuns: 10 },
+    ));
 
   it.each(["held", "missing"])("promises no interval if values are %s", (answer) => {
     const set = ["protocols.send-all={}", `sensor.betweenRows=${answer}`];

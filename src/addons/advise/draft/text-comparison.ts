@@ -54,7 +54,7 @@ export function draftTextComparison(site: string, file: string): string {
   const mqtt = "queueMessages: 65535";
   const urgentLine =
     sensor.kind === "text" && sensor.eventValues !== undefined
-      ? `  mqtt-urgent: { kind: mqtt, only: urgent, ${mqtt} } # by priority: sends only the eventValues and their all-clears\n`
+      ? `  mqtt-urgent: { kind: mqtt, only: urgent, ${mqtt} } # by priority: sends only the eventValues, and any row that repeats one to clear it\n`
       : "";
   return `${encoderLines(hidesAlarms)}
 # All protocols send the text, so no receiver needs a list of the texts. With such a list, MQTT can have payload: code, and

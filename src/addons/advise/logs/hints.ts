@@ -82,8 +82,7 @@ function validationNotes({ question, best, adviceFor, isUnconfirmed }: AdviceRes
     return [`Settings were tuned on the first half of the log and ${validated} on the second.`];
   }
   const alarms = readings.alarms.length;
-  if (alarms === 0)
-    return [`The log never reaches the alarm, so the miss rate is not known, and ${onlyNoise(question)}.`];
+  if (alarms === 0) return [`No alarm begins in the log, so the miss rate is not known, and ${onlyNoise(question)}.`];
   if (alarms === 1) return ["The log has a single alarm, so the miss rate may not generalise."];
   const [first] = best;
   const delta = first && adviceFor(first).delta;

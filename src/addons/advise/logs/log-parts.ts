@@ -1,4 +1,5 @@
 /** Selects the parts of a log to simulate: all of it if the budget allows, else days with alarms plus others evenly spaced. */
+import { firstNotBefore } from "../../recordings/models/api.ts";
 import type { Readings } from "./readings.ts";
 import { reportedIndices } from "./thresholds.ts";
 
@@ -49,7 +50,7 @@ export function selectParts(readings: Readings, options: PartsOptions): LogParts
     return { start, end, alarms: alarms.filter(({ startUs, endUs }) => startUs < end && endUs > start) };
   });
   const busy = pieces.filter(({ alarms }) => alarms.length > 0);
-  const quiet = pieces.filter(({ alarms }) => alarms.length === 0);
+  const quiet = pieces.filter(({ start, end, alarms }) => alarms.length === 0 && hasReadings(readings, start, end));
   const pieceCount = Math.max(1, Math.min(busy.length, ALARM_PIECES_MIN), Math.round(share * count));
   const chosen = [...pickEvenly(busy, pieceCount), ...pickEvenly(quiet, pieceCount - busy.length)];
   // Extend pieces so that no alarm is cut. An alarm needs a reading before it, whatever the jitter of the times.
@@ -58,6 +59,11 @@ export function selectParts(readings: Readings, options: PartsOptions): LogParts
     Math.min(toUs, Math.max(end, ...alarms.map(({ endUs }) => endUs + periodUs))),
   ]);
   return mergeParts(extended);
+}
+
+/** A piece that lies within a gap has nothing to replay, unless the last value holds. */
+function hasReadings({ series, holdsValues }: Readings, fromUs: number, toUs: number): boolean {
+  return holdsValues || series.some(({ timesUs }) => timesUs[firstNotBefore(timesUs, fromUs)] < toUs);
 }
 
 function pickEvenly<T>(list: readonly T[], count: number): readonly T[] {

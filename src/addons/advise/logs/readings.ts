@@ -47,6 +47,8 @@ export interface Readings {
   readonly durationUs: number;
   /** Typical sampling period; absent for texts. */
   readonly periodUs?: number;
+  /** Set if each value holds until the next row. */
+  readonly holdsValues?: boolean | undefined;
   /** An alarm still counts if it arrives within this time after its end. */
   readonly graceUs: number;
 }
@@ -64,7 +66,12 @@ export function loadReadings(
     const { nodes } = world;
     const sensing = nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [{ sensor, node }]));
     // Further nodes replay the same readings at other offsets.
-    const { nodeNames, durationUs = world.durationUs, periodUs } = buildSensor(scenario.settings.sensor, text);
+    const {
+      nodeNames,
+      durationUs = world.durationUs,
+      periodUs,
+      holdsValues,
+    } = buildSensor(scenario.settings.sensor, text);
     const distinct = sensing.slice(0, nodeNames?.length ?? 1);
     const series = distinct.map(({ sensor, node }, number): ReadingSeries => {
       const { alarm, tolerance } = rulesFor(audience.rules, node);
@@ -83,7 +90,17 @@ export function loadReadings(
       return findAlarms(truth, series[number].alarm, number, delayUs);
     });
     const allClears = distinct.map(({ sensor }) => listAllClears({ sensor, bootUs: 0 }, endUs));
-    return { series, alarms, allClears, samples, durationUs, periodUs, graceUs: audience.rules.grace, encoding };
+    return {
+      series,
+      alarms,
+      allClears,
+      samples,
+      durationUs,
+      periodUs,
+      holdsValues,
+      graceUs: audience.rules.grace,
+      encoding,
+    };
   });
 }
 

@@ -4,7 +4,6 @@ import { SettingError } from "../../../../models/base/setting-error.ts";
 import { shellCommand } from "../../../../models/base/shell-command.ts";
 import { joinList } from "../../../../models/base/text-format.ts";
 import { BETWEEN_ROWS_ANSWERS } from "../../../../models/sensor/between-rows.ts";
-import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
 import type { ColumnQuestion } from "../../../input/log/column-question.ts";
 import { DATE_ORDERS, type LogHints, NONE } from "../../../input/log/log-hints.ts";
 import { findGaps, wordBetweenRowsQuestion } from "../../recordings/models/api.ts";
@@ -12,7 +11,7 @@ import type { DetectedLog } from "./read-readings.ts";
 
 /** `undefined` if the log has a period. */
 export function findBetweenRowsQuestion(log: DetectedLog): ColumnQuestion | undefined {
-  const gaps = findGaps(log.recordings, ABSENT_PERIODS * log.recordings.periodUs);
+  const gaps = findGaps(log.recordings, log.recordings.periodUs);
   const text = wordBetweenRowsQuestion({ ...log, gaps });
   const choices = Object.entries(BETWEEN_ROWS_ANSWERS).map(([name, about]) => ({ name, about }));
   return text === undefined ? undefined : { flag: "between-rows", text, choices };

@@ -7,7 +7,6 @@ import { capital } from "../../../../models/base/text-format.ts";
 import { US_PER_S } from "../../../../models/base/units.ts";
 import { shortList } from "../../../../models/data/table/name-text.ts";
 import { timestampText } from "../../../../models/data/table/timestamp.ts";
-import { ABSENT_PERIODS } from "../../../../models/sensor/sensor.ts";
 import { printable } from "../../../../reports/terminal-text.ts";
 import { findGaps, findValueRange, type SummarisedLog, traceWarnings } from "../../recordings/models/api.ts";
 import type { DetectedLog } from "./read-readings.ts";
@@ -56,7 +55,7 @@ export interface LogSummary {
 
 /** What a run would say about a log's rows and gaps. */
 export function diagnoseRows({ fileName, rows, recordings, betweenRows }: DetectedLog): Diagnostic[] {
-  const gaps = findGaps(recordings, ABSENT_PERIODS * recordings.periodUs);
+  const gaps = findGaps(recordings, recordings.periodUs);
   return traceWarnings({
     fileName,
     rows,

@@ -21,8 +21,10 @@ export { findValueRange, type ValueRange } from "./recording/value-range.ts";
 export { handOverLog, readCsvLog, type SummarisedLog } from "./sensor/csv/csv-log.ts";
 export type { CsvSensor } from "./sensor/csv/csv-sensor.ts";
 export { csvParameters } from "./sensor/csv/csv-sensor.ts";
-export { findGaps, traceWarnings, wordBetweenRowsQuestion } from "./sensor/csv/csv-warnings.ts";
+export { traceWarnings } from "./sensor/csv/csv-warnings.ts";
+export { findGaps, wordBetweenRowsQuestion } from "./sensor/csv/gaps.ts";
 export { logSensor } from "./sensor/csv/log-sensor.ts";
+export { firstNotBefore } from "./sensor/csv/trace.ts";
 export type { SignalSource } from "./sensor/signal/windows-sensor.ts";
 export { type CsvSettings, hasKind } from "./sensor-settings.ts";
 export {

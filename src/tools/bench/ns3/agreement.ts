@@ -35,7 +35,7 @@ function saturationRow(senders: number): AgreementRow {
       const scenario = readFileSync(join(root, "scenarios/classics/ieee802154-saturation.yaml"), "utf8");
       const ours = SATURATION_SEEDS.map(
         (seed) =>
-          simulated(scenario, [`nodes.count=${senders}`, `seed=${seed}`]).protocols["send-all"].metrics.throughputBps,
+          simulated(scenario, [`nodes.count=${senders}`, `seed=${seed}`]).protocols["send-all"].metrics.throughputBps!,
       );
       const theirs = SATURATION_SEEDS.map(
         (seed) => programs.run<"throughputBps">("saturation", senders, seed).throughputBps,

@@ -8,7 +8,7 @@ const HOUR_US = 3600e6;
 
 /** Twenty days with a thousand readings each, and alarms of three hours that begin at these hours. */
 const twentyDays = ({ alarmHours }: { alarmHours: readonly number[] }): Readings => ({
-  series: [],
+  series: [{ timesUs: Float64Array.from({ length: 20_000 }, (_, i) => (i * DAY_US) / 1000) }],
   alarms: alarmHours.map((hour): LogAlarm => ({ series: 0, startUs: hour * HOUR_US, endUs: (hour + 3) * HOUR_US })),
   samples: 20_000,
   durationUs: 20 * DAY_US,
@@ -34,6 +34,17 @@ it("selects whole days with alarms first, then evenly spaced other days", () => 
   expect(betweenAlarms.length).toBeGreaterThanOrEqual(3);
   // In order, and disjoint.
   for (const [i, [from]] of parts.entries()) expect(from).toBeGreaterThanOrEqual(parts[i - 1]?.[1] ?? 0);
+});
+
+it("selects no part that lies within a gap, unless values hold there", () => {
+  const whole = twentyDays({ alarmHours: [30] });
+  const timesUs = whole.series[0].timesUs.filter((us) => us < 3 * DAY_US || us >= 16 * DAY_US);
+  const emptyParts = (holdsValues) =>
+    selectParts({ ...whole, series: [{ timesUs }], holdsValues }, { samples: 6000, nodes: 1 })!.filter(
+      ([from, to]) => !timesUs.some((us) => us >= from && us < to),
+    );
+  expect(emptyParts(false)).toEqual([]);
+  expect(emptyParts(true)).not.toEqual([]);
 });
 
 it("selects only from the allowed interval", () => {

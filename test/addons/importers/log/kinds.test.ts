@@ -221,6 +221,7 @@ describe("a log", () => {
     const names = ["caf\u00e9", "cafe\u0301", "loft"];
     const log = understood(`time,room,temp\n${lines((r) => `${r.iso},${names[r.i % 3]},${r.value}`)}`, {
       node: "room",
+      betweenRows: "missing",
     });
     expect(log.nodes).toEqual(["caf\u00e9", "loft"]);
   });

@@ -1,9 +1,8 @@
 /** Warnings about irregularities in a replayed log file. */
 
 import { type Diagnostic, diagnose } from "../../../../../../models/base/diagnostics/diagnostic.ts";
-import { duration, formatCountOf, formatShare } from "../../../../../../models/base/number-format.ts";
+import { formatCountOf, formatShare } from "../../../../../../models/base/number-format.ts";
 import type { TimeWindow } from "../../../../../../models/base/time-window.ts";
-import { US_PER_S } from "../../../../../../models/base/units.ts";
 import { quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { unitInName } from "../../../../../../models/data/table/number.ts";
 import { skippedWarnings } from "../../../../../../models/data/table/skipped-rows.ts";
@@ -12,62 +11,9 @@ import { ABSENT_PERIODS } from "../../../../../../models/sensor/sensor.ts";
 import type { Recordings } from "../../recording/recording.ts";
 import type { Rows } from "../../recording/rows.ts";
 import { overfullRowWarnings, unreadRowNotes, untimedLineWarnings } from "../../recording/unread-rows.ts";
-import { LineTally } from "../../table/line-tally.ts";
+import type { LineTally } from "../../table/line-tally.ts";
+import { type Gaps, MAX_GAP_SHARE } from "./gaps.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
-
-/** Gaps in a recording. */
-export interface Gaps {
-  /** The first line after each gap. */
-  readonly lines: LineTally;
-  readonly longestUs: number;
-  /** The share of the nodes' time that they take. */
-  readonly share: number;
-  /** Whether they are too long or too many for a periodic log with outages. */
-  readonly lacksPeriod: boolean;
-}
-
-/** Gaps that take more of the time than this decide the lifetimes. Our choice. */
-const MAX_GAP_SHARE = 0.5;
-/** Of changes at random times, an eighth follow a gap, and those gaps take 38 % of the time. Outages are rarer. Our choices. */
-const MAX_GAPS_PER_STEP = 0.05;
-const MAX_OUTAGES = 2;
-
-/** Finds intervals between a node's samples that exceed `absentAfterUs`, in log time. */
-export function findGaps({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: number): Gaps {
-  const tally = new LineTally();
-  let longestUs = 0;
-  let gapsUs = 0;
-  let spansUs = 0;
-  let steps = 0;
-  for (const { timesUs, lines } of nodes) {
-    if (timesUs.length === 0) continue;
-    spansUs += timesUs.at(-1)! - timesUs[0];
-    steps += timesUs.length - 1;
-    for (let k = 1; k < timesUs.length; k++) {
-      const stepUs = timesUs[k] - timesUs[k - 1];
-      if (stepUs <= absentAfterUs) continue;
-      tally.add(lines[k]);
-      longestUs = Math.max(longestUs, stepUs);
-      gapsUs += stepUs;
-    }
-  }
-  const share = gapsUs / (spansUs || 1);
-  const lacksPeriod = share > MAX_GAP_SHARE || tally.count > Math.max(MAX_OUTAGES, MAX_GAPS_PER_STEP * steps);
-  return { lines: tally, longestUs, share, lacksPeriod };
-}
-
-/** Asks whether the values of a log without a period hold between its rows; `undefined` for any other log. */
-export function wordBetweenRowsQuestion({
-  fileName,
-  rows,
-  recordings,
-  gaps,
-}: Pick<TraceWarningInput, "fileName" | "rows" | "recordings" | "gaps">): string | undefined {
-  // Several nodes' rows that are read as one have a false period, and a warning of their own.
-  if (!gaps.lacksPeriod || rows.likelyNodeColumn !== undefined) return undefined;
-  const [usual, longest] = [recordings.periodUs, gaps.longestUs].map((us) => duration(us / US_PER_S));
-  return `The rows of ${fileName} are typically ${usual} apart, but pauses of up to ${longest} take ${formatShare(gaps.share)} of the time. Does a value hold until the next row, or are readings missing?`;
-}
 
 /** Ground-truth windows read from a file. */
 export interface ListedWindows {

@@ -4,15 +4,11 @@ import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import { didYouMean, quoted, quotedList } from "../../../../../../models/data/table/name-text.ts";
 import { lazily } from "../../../../../../models/sensor/alarm-windows.ts";
 import { summariseRecordings } from "../../../../../../models/sensor/reading-summary.ts";
-import {
-  ABSENT_PERIODS,
-  type LogMapping,
-  type Sensor,
-  type SensorSeries,
-} from "../../../../../../models/sensor/sensor.ts";
+import type { LogMapping, Sensor, SensorSeries } from "../../../../../../models/sensor/sensor.ts";
 import type { Recording, Recordings } from "../../recording/recording.ts";
 import { alarmRowDiagnostics } from "./alarm-rows.ts";
-import { findGaps, type TraceWarningInput, traceWarnings, wordBetweenRowsQuestion } from "./csv-warnings.ts";
+import { type TraceWarningInput, traceWarnings } from "./csv-warnings.ts";
+import { findGaps, wordBetweenRowsQuestion } from "./gaps.ts";
 import {
   checkParts,
   createRowMapper,
@@ -47,7 +43,7 @@ export function logSensor(log: ReplayLog): Sensor {
   const cut = parts && { parts, holdsValues };
   if (cut !== undefined) checkParts(cut, recordings, fileName);
   const replayed = recordings.nodes.map((recording) => (cut ? excerptRecording(recording, cut) : recording));
-  const gaps = findGaps({ nodes: replayed }, ABSENT_PERIODS * recordings.periodUs);
+  const gaps = findGaps({ nodes: replayed }, recordings.periodUs);
   const annotated = recordings.nodes.map(annotate);
   const traces = recordings.nodes.map((recording, n): Trace => {
     const annotations = annotated[n];

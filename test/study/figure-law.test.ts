@@ -5,6 +5,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { medianOf } from "../../models/base/median.ts";
 import { meanOf, sumOf } from "../../models/base/sums.ts";
+import { toShortForm } from "../../reports/answer/short-form.ts";
 import { answerText } from "../../reports/answer/terminal.ts";
 import { formatCsv } from "../../reports/csv.ts";
 import { layOutSummary } from "../../src/features/answer/summary.ts";
@@ -167,6 +168,7 @@ function* summaryBreaches({ study, report, conclusion }, reached: Set<string>, a
   const rows = csvRows(summaryCsv(decision, report)!).map(alter);
   const words = rows.flatMap(({ metric, note }) => (metric === "conclusion" ? note : [])).join(" ");
   if ([...report.headline, ...report.reason].some((line) => !words.includes(line))) yield "summary: the conclusion";
+  if (!words.includes(toShortForm(report).footnote)) yield "summary: the footnote";
   for (const { factors, rows: shown } of layOutSummary(decision, compareStudy(study)).groups) {
     const isHere = (row) => Object.entries(factors).every(([path, value]) => row[path] === value);
     const concluded = conclusion.groups.find((group) => JSON.stringify(group.factors) === JSON.stringify(factors));

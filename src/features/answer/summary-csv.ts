@@ -1,7 +1,7 @@
 /** A summary as the CSV that pages save: a row for each figure, in the columns of every other CSV, and then the conclusion in words. */
 
 import type { Answer } from "../../../reports/answer/answer.ts";
-import { openingLines } from "../../../reports/answer/short-form.ts";
+import { openingLines, toShortForm } from "../../../reports/answer/short-form.ts";
 import { type CsvCell, formatCsv } from "../../../reports/csv.ts";
 import { compareStudy } from "../../study/comparison.ts";
 import { type Decision, isEligible } from "../../study/conclusion/index.ts";
@@ -29,8 +29,15 @@ const DIGITS = 5;
  */
 export function summaryCsv(decision: Decision, answer: Answer, before?: Study): string | undefined {
   if (!answer.tables.some(({ isSummary }) => isSummary)) return undefined;
-  const { limits = [], effects = [], warnings } = answer;
-  const sentences = [limits, openingLines(answer).flat(), effects, warnings.map((text) => `Warning: ${text}`)].flat();
+  const { limits = [], effects = [], sections, warnings } = answer;
+  const sentences = [
+    limits,
+    openingLines(answer).flat(),
+    effects,
+    sections.filter(({ id }) => id === "limits").flatMap(({ lines }) => lines),
+    toShortForm(answer).footnote || [],
+    warnings.map((text) => `Warning: ${text}`),
+  ].flat();
   return layoutCsv(decision, layOutSummary(decision, compareStudy(decision.study)), sentences, before);
 }
 

@@ -8,12 +8,13 @@ import type { RunResult } from "../../run/result/result.ts";
 import type { StudyComparison } from "../../study/comparison.ts";
 import { type Decision, findWorstMiss, hasChoice, hasRivals, STUDY_ALPHA } from "../../study/conclusion/index.ts";
 import { type IntervalMethod, statisticOf } from "../../study/estimate.ts";
-import { hasFind, parametersOf, type Study } from "../../study/study.ts";
+import { type Arm, hasFind, parametersOf, type Study } from "../../study/study.ts";
 import { filterPathOf } from "../../study/threshold.ts";
 import { compareSides } from "../../study/versus/versus.ts";
 import { limitNotes, surveyNotes } from "../../views/conclusion/condition-text.ts";
 import { freeRouteNotes } from "../../views/conclusion/explanation.ts";
 import { lifeNotes } from "../../views/conclusion/life-notes.ts";
+import { choiceText } from "../../views/conclusion/result-text.ts";
 import { writeLimits } from "../../views/conclusion/target-text.ts";
 import { variedDerivedNotes } from "../../views/derived-text.ts";
 import { ArmNames } from "../../views/protocols/arm-names.ts";
@@ -84,7 +85,7 @@ export function withSummary(
     ...searchNotes(study).slice(0, 1),
     ...editedRowNotes(study),
     ...(study.search ? [] : variedDerivedNotes(study.derived)),
-    ...(study.added && !hasFind(study) && !hasRivals(decision) ? ["The chosen row is from fresh seeds."] : []),
+    ...(hasFind(study) ? [] : freshSeedNotes(decision, arms)),
   ];
   const ranges = isAsked ? rangeNotes(decision) : [];
   const summary: Table = {
@@ -144,6 +145,13 @@ export function withSummary(
     footer: statisticNote(rule.method, crossed.length === 0 ? columns : [], crossed.length === 0),
     basis: basisText(study, hasEnergy),
   };
+}
+
+/** Says which of the summary's rows are from other seeds than those that chose their settings. */
+function freshSeedNotes(decision: Decision, arms: readonly Arm[]): readonly string[] {
+  const fresh = arms.filter(({ seedSet }) => seedSet === "fresh");
+  if (fresh.length === 0) return [];
+  return [fresh.length < arms.length ? "The chosen row is from fresh seeds." : choiceText(decision)];
 }
 
 /** Names the rows of a search's scenario that no longer count as tuned. */

@@ -1,6 +1,7 @@
 /** Says whether a scenario's alarms arrive, and how late. */
 
 import { formatShare } from "../../../models/base/number-format.ts";
+import { capital } from "../../../models/base/text-format.ts";
 import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import { type Decision, findRejectedEntries, sumReliability } from "../../study/conclusion/index.ts";
 import { findDecidingAlarm, findLosingArms, type RowAlarm } from "../../study/deciding-alarm.ts";
@@ -50,7 +51,7 @@ function uncountedText({ diagnostics }: Study): string {
   // A merged diagnostic has the figure of one run.
   if (found.some(({ isExample, swept }) => isExample || swept))
     return ` In one of the cells, another ${formatShare(Math.max(...shares))} of the episodes fall between samples.`;
-  const most = `${Math.min(...shares) < Math.max(...shares) ? "Up to" : "Another"} ${formatShare(Math.max(...shares))}`;
+  const most = `${Math.min(...shares) < Math.max(...shares) ? "Up to" : "On average, another"} ${formatShare(Math.max(...shares))}`;
   return ` ${most} of the episodes fall between samples.`;
 }
 
@@ -67,7 +68,8 @@ export function slowestAlarmSentences(decision: Decision): readonly string[] {
   const { arm, node, quantity, fault, delayS, lastsS, samplingS, isWithheld, isTest } = alarm;
   const names = new ArmNames(study);
   const row = study.arms.length > 1 && names.label({ protocol: arm.protocol, settings: parametersOf(arm) });
-  const where = `(${[row, node, quantity, fault].filter(Boolean).join(", ")})`;
+  const place = [node, quantity, fault].filter(Boolean);
+  const where = `(${[row || [], place].flat().join(", ")})`;
   const cause = isWithheld ? `, because the filter withheld it; ${CROSSINGS_REMEDY}` : "";
   if (delayS === undefined) {
     if (isCounted(alarm))
@@ -78,8 +80,11 @@ export function slowestAlarmSentences(decision: Decision): readonly string[] {
   // A comparison without a question has many other sentences, and must fit a screen.
   const isExplained = (decision.isAsked || !row) && samplingS >= SAMPLING_SHARE * delayS;
   const sampling = isExplained ? `, of which ${timeText(samplingS)} is the wait for a sample` : "";
-  const scope = isLimited ? "In this test, which is no bound, the" : "The";
-  return [`${scope} slowest ${isTest ? "test " : ""}alarm takes ${timeText(delayS)} ${where}${cause || sampling}.`];
+  // With a question, it is the slowest only among the rows that decide it.
+  const owner = decision.isAsked && row;
+  const subject = `the slowest ${isTest ? "test " : ""}alarm${owner ? ` of ${owner}` : ""}`;
+  const scope = isLimited ? `In this test, which is no bound, ${subject}` : capital(subject);
+  return [`${scope} takes ${timeText(delayS)} ${owner ? `(${place.join(", ")})` : where}${cause || sampling}.`];
 }
 
 const timeText = (seconds: number): string => valueText(ALARM_DELAY, seconds);

@@ -99,3 +99,19 @@ it("they are part of the conclusion only where a question is asked", () => {
     [true, false],
   ]);
 });
+
+it("the slowest alarm of the rows that decide a question is not called the slowest of all", () => {
+  const armWith = (name, delayS, pdr) =>
+    arm(name, {
+      events: 10,
+      trueEvents: 10,
+      missedEvents: 0,
+      slowestAlarm: { ...ARRIVED, delayS },
+      pdr,
+    });
+  const study = studyWith([armWith("a", 5, 1), armWith("b", 50, 0.5)], {
+    protocolTitles: TITLES,
+    verdict: { by: "lifetime" },
+  });
+  expect(alarmSentences(concludeStudy(study)).join(" ")).toMatch(/slowest alarm of Ann takes 5\b/);
+});

@@ -54,7 +54,7 @@ export function createResultView(unlike: string, onScene?: OnScene): ResultView 
     { class: "ask-intervals" },
     make("input", { type: "checkbox" }),
     "Show intervals and ratios",
-    make("small", {}, "Ratios (×) are taken on each seed, so they can differ from those of the means."),
+    make("small", {}, "Ratios (×) are taken on each seed, so they can differ from those of the figures shown."),
   );
   const sentences = make("div", { class: "ask-sentences" });
   const meanings = createFoldedList();

@@ -101,17 +101,17 @@ it("they are part of the conclusion only where a question is asked", () => {
 });
 
 it("the slowest alarm of the rows that decide a question is not called the slowest of all", () => {
-  const armWith = (name, delayS, pdr) =>
+  const armWith = (name, delayS, days) =>
     arm(name, {
       events: 10,
       trueEvents: 10,
       missedEvents: 0,
       slowestAlarm: { ...ARRIVED, delayS },
-      pdr,
+      days,
     });
-  const study = studyWith([armWith("a", 5, 1), armWith("b", 50, 0.5)], {
+  const study = studyWith([armWith("a", 7, 900), armWith("b", 5, 500), armWith("c", 50, 100)], {
     protocolTitles: TITLES,
     verdict: { by: "lifetime" },
   });
-  expect(alarmSentences(concludeStudy(study)).join(" ")).toMatch(/slowest alarm of Ann takes 5\b/);
+  expect(alarmSentences(concludeStudy(study)).join(" ")).toMatch(/slowest alarm of Ann takes 7\b/);
 });

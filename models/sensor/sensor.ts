@@ -106,6 +106,8 @@ export interface LogMapping {
   readonly lacksPeriod?: true | undefined;
   /** If the replay begins at an offset: the value just before it, which is replayed last. */
   readonly precedingValue?: number | undefined;
+  /** By index in the complete series: 1 where another column has a sample during a gap of this one, whose truth is then unknown. */
+  readonly isInGap?: Uint8Array | undefined;
   /** The source's complete series in log time. Nodes share the object. */
   whole(): SensorSeries;
   /** Maps a sample index to its index in the complete series. */

@@ -154,6 +154,40 @@ describe("a log without a period", () => {
   });
 });
 
+describe("a gap in one of several columns", () => {
+  const RATE = "{ rate: { change: 5, within: 60 s }, hysteresis: 0 }";
+
+  it("leaves that column the alarms that it has alone", () =>
+    assertProperty(
+      ["an alarm", "no alarm"],
+      fc.property(
+        fc.nat(40),
+        fc.integer({ min: 8, max: 30 }),
+        fc.boolean(),
+        fc.boolean(),
+        (from, length, leaks, isFirst) => {
+          // A slow drift, which looks like a jump if the last reading before the gap is held.
+          const cellAt = (step) =>
+            step > from + 5 && step < from + 5 + length ? "" : step + (leaks && step > 90 ? 9 : 0);
+          const rowsOf = (cellsAt) => Array.from({ length: 100 }, (_, step) => [step, ...cellsAt(step)]);
+          const set = ["nodes.count=1", "duration=2000 s"];
+          const alone = metricsOf(
+            rowsOf((step) => [cellAt(step)]),
+            [...set, `audience.alarm=${RATE}`],
+          ).deadband;
+          const other = `otherSensors=[{ name: b, value: b, deadband: 0.5${isFirst ? "" : `, alarm: ${RATE}`} }]`;
+          const together = metricsOf(
+            rowsOf((step) => (isFirst ? [cellAt(step), 1] : [1, cellAt(step)])),
+            [...set, other, ...(isFirst ? [`audience.alarm=${RATE}`] : [])],
+          ).deadband;
+          reach(alone.events > 0 ? "an alarm" : "no alarm");
+          expect([together.events, together.missedEvents]).toEqual([alone.events, alone.missedEvents]);
+        },
+      ),
+      { numRuns: 20 },
+    ));
+});
+
 describe("the seam of a log", () => {
   /** A meter's total, which rises by 1 in each step, and once by `leak`. */
   const meter = (leak = 1) => Array.from({ length: 80 }, (_, step) => [step, step + (step >= 30 ? leak - 1 : 0)]);

@@ -219,7 +219,7 @@ describe("the columns of a log", () => {
     return run(scenario, text, { tables: true });
   };
 
-  it("share one clock on every node, and an empty cell holds the last reading", () => {
+  it("share one clock on every node, and an empty cell holds the last reading, except in a gap", () => {
     const isWritten = (row: number) => row >= 30 && row % 3 === 0;
     writeLog((row) => (isWritten(row) ? String(1000 + row) : ""));
     const { result, tables } = runDraft();
@@ -229,7 +229,7 @@ describe("the columns of a log", () => {
     expect(first.length).toBeGreaterThan(350);
     for (const { node, atS, value: row } of first) {
       const other = truth.findLast((own) => own.quantity === "b" && own.node === node && own.atS <= atS);
-      expect(other.value).toBe(1000 + Math.max(30, row - (row % 3)));
+      expect(other.value).toBe(row < 30 ? Number.NaN : 1000 + row - (row % 3));
     }
   });
 

@@ -134,7 +134,8 @@ export class GroundTruth {
       for (let i = 0; i < to - from; i++) {
         const atUs = sensor.timeUs(from + i);
         if (atUs - lastUs > gapUs) onStep(lastUs + this.#periodUs, Number.NaN);
-        onStep(atUs, bySubject ? (sensor.subjects?.at(from + i) ?? 0) : values[i]);
+        if (sensor.log?.isInGap?.[sensor.log.ordinalOf(from + i)]) onStep(atUs, Number.NaN);
+        else onStep(atUs, bySubject ? (sensor.subjects?.at(from + i) ?? 0) : values[i]);
         lastUs = atUs;
       }
     }

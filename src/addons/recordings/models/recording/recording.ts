@@ -13,6 +13,8 @@ export interface Recording {
   readonly timesUs: Float64Array;
   readonly values: Float64Array;
   readonly lines: Uint32Array;
+  /** On the clock of several columns: 1 for a row that lies in a gap of this column, and only repeats its last reading. */
+  readonly isInGap?: Uint8Array;
 }
 
 /** The recordings of all nodes, with shared statistics. */

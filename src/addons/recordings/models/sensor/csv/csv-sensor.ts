@@ -15,6 +15,7 @@ import { formatParameters } from "../../table/format.ts";
 import { readCsvLog, type SummarisedLog, tallyRows } from "./csv-log.ts";
 import { headingUnitWarnings } from "./csv-warnings.ts";
 import { joinClocks, onClockOf } from "./further-column.ts";
+import { findGaps } from "./gaps.ts";
 import { partsParameter } from "./log-excerpts.ts";
 import { logSensor } from "./log-sensor.ts";
 
@@ -202,7 +203,11 @@ export const csv = defineModel({
     };
     const onRowsOf = (columns: readonly Sensor[]): Sensor => {
       const clock = joinClocks(columns.map((other) => (other as CsvSensor).column));
-      return { ...sensor, ...replay(onClockOf(clock, column, value)), diagnostics: sensor.diagnostics };
+      // Without an answer, a column that keeps no period is written on change.
+      const hasGaps = settings.betweenRows
+        ? !holdsValues
+        : !findGaps(column.recordings, column.recordings.periodUs).lacksPeriod;
+      return { ...sensor, ...replay(onClockOf(clock, column, value, hasGaps)), diagnostics: sensor.diagnostics };
     };
     return { ...sensor, onRowsOf };
   },

@@ -2,19 +2,24 @@
 
 import { SettingError } from "../../../../../../models/base/setting-error.ts";
 import { quoted } from "../../../../../../models/data/table/name-text.ts";
+import { ABSENT_PERIODS } from "../../../../../../models/sensor/sensor.ts";
 import type { Recording, Recordings } from "../../recording/recording.ts";
 import type { SummarisedLog } from "./csv-log.ts";
 
 /**
  * The first column's recordings, with the other's values. A row without one holds the latest, or else the earliest.
+ * @param hasGaps whether the other's readings are missing in its long pauses
  * @throws SettingError if a node has no reading in that column
  */
-export function onClockOf(first: SummarisedLog, own: SummarisedLog, column: string): Recordings {
+export function onClockOf(first: SummarisedLog, own: SummarisedLog, column: string, hasGaps = false): Recordings {
   const { nodeNames } = first.rows;
   const shiftUs = own.recordings.originUs - first.recordings.originUs;
   const nodes = first.recordings.nodes.map((clock, node) => {
     const recording = recordingOf(own, nodeNames?.[node]);
-    if (recording !== undefined) return { ...clock, values: holdValues(clock, recording, shiftUs) };
+    if (recording !== undefined) {
+      const gaps = hasGaps && { isInGap: markGaps(clock, recording, shiftUs, own.recordings.periodUs) };
+      return { ...clock, values: holdValues(clock, recording, shiftUs), ...gaps };
+    }
     throw new SettingError({
       path: "value",
       found: `no reading of ${nodeNames ? `node ${quoted(nodeNames[node])}` : "the log's one node"} in ${quoted(column)}`,
@@ -48,6 +53,18 @@ export function joinClocks([first, ...others]: readonly SummarisedLog[]): Summar
 
 function recordingOf({ rows, recordings }: SummarisedLog, node = ""): Recording | undefined {
   return recordings.nodes[rows.nodeNames?.indexOf(node) ?? 0];
+}
+
+/** Marks the rows of a clock at which a column's truth would be unknown if it were read alone. */
+function markGaps(clock: Recording, { timesUs }: Recording, shiftUs: number, periodUs: number): Uint8Array {
+  let next = 0;
+  return Uint8Array.from(clock.timesUs, (atUs) => {
+    while (timesUs[next] + shiftUs <= atUs) next++;
+    const fromUs = next === 0 ? clock.timesUs[0] : timesUs[next - 1] + shiftUs;
+    const toUs = next === timesUs.length ? clock.timesUs.at(-1)! : timesUs[next] + shiftUs;
+    const isCovered = next > 0 && atUs < fromUs + periodUs;
+    return Number(!isCovered && toUs - fromUs > ABSENT_PERIODS * periodUs);
+  });
 }
 
 /** Times are repaired for each column alone, so a row that has both readings is found by its line. */

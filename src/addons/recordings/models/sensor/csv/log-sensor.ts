@@ -105,13 +105,14 @@ function createLogMapping(
 ): LogMapping {
   const { originUs, periodUs } = recordings;
   // Destructured so that the closure does not retain the line numbers.
-  const { timesUs, values } = recording;
+  const { timesUs, values, isInGap } = recording;
   return {
     source: rows.nodeNames?.[node] ?? "",
     originUs,
     periodUs,
     speedup,
     ...(eventLimits && { eventLimits }),
+    ...(isInGap && { isInGap }),
     whole: lazily(() => {
       const lengthUs = timesUs.at(-1)! + periodUs;
       const trace = { ...createTrace({ timesUs, values }, 1, annotations.windows), messages: annotations.messages };

@@ -15,10 +15,10 @@ export function findDecidingAlarm(decision: Decision): RowAlarm | undefined {
   return alarms.reduce<RowAlarm | undefined>(slowerAlarm, undefined);
 }
 
-/** The rows that lose an alarm: on the written site, in a test, or under a required condition. */
-export function findLosingArms({ study, groups, isAsked }: Decision): ReadonlySet<Arm> {
+/** The alarms that rows lose: on the written site, in a test, or under a required condition. */
+export function findLostAlarms({ study, groups, isAsked }: Decision): readonly RowAlarm[] {
   const alarms = isAsked ? groups.flatMap(({ entries }) => entries.flatMap(alarmsOfEntry)) : alarmsOfArms(study.arms);
-  return new Set(alarms.flatMap(({ arm, delayS }) => (delayS === undefined ? arm : [])));
+  return alarms.filter(({ delayS }) => delayS === undefined);
 }
 
 const alarmsOfArms = (arms: readonly Arm[]): readonly RowAlarm[] =>

@@ -4,12 +4,12 @@ import { formatShare } from "../../../models/base/number-format.ts";
 import { capital } from "../../../models/base/text-format.ts";
 import { ALARM_DELAY } from "../../run/metrics/registry.ts";
 import { type Decision, findRejectedEntries, sumReliability } from "../../study/conclusion/index.ts";
-import { findDecidingAlarm, findLosingArms, type RowAlarm } from "../../study/deciding-alarm.ts";
+import { findDecidingAlarm, findLostAlarms, type RowAlarm } from "../../study/deciding-alarm.ts";
 import { missStatistics } from "../../study/missed-alarms.ts";
 import { type Arm, parametersOf, type Study } from "../../study/study.ts";
 import { ArmNames } from "../protocols/arm-names.ts";
 import { valueText } from "../protocols/metric-column.ts";
-import { missedAlarmSentences, otherLosersSentences } from "./missed-text.ts";
+import { missedAlarmSentences, otherLosersSentences, testLosersSentences } from "./missed-text.ts";
 
 /** The wait for a sample is named from this share of the delay on. Our choice. */
 const SAMPLING_SHARE = 0.5;
@@ -34,11 +34,16 @@ export function alarmSentences(decision: Decision): readonly string[] {
   if (alarm === undefined) return rows.some(isMissed) ? counts : [];
   const others = rows.filter((arm) => arm !== alarm.arm);
   const isLostUncounted = alarm.delayS === undefined && !isCounted(alarm);
+  const lost = findLostAlarms(decision);
+  // Their delay is "never", although the count may have no miss of theirs.
+  const tested = others.filter((arm) => lost.some((one) => one.arm === arm && one.isTest) && !isMissed(arm));
   const sentences = [
     // The count cannot speak for a row whose values are unreadable.
     ...(isLostUncounted && missStatistics(alarm.arm) === undefined && !alarm.isTest ? [] : counts),
     ...slowestAlarmSentences(decision),
-    ...(isLostUncounted ? otherLosersSentences(others, findLosingArms(decision), nameOf) : []),
+    ...(isLostUncounted
+      ? otherLosersSentences(others, new Set(lost.map(({ arm }) => arm)), nameOf)
+      : testLosersSentences(tested, nameOf)),
   ];
   return [sentences.join(" ")];
 }

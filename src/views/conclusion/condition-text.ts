@@ -36,6 +36,7 @@ import { ArmNames } from "../protocols/arm-names.ts";
 import { NEVER, valueText } from "../protocols/metric-column.ts";
 import { MAX_ANSWER_LINES } from "./answer-forms.ts";
 import { metricNoun, objectiveTexts } from "./entry-text.ts";
+import { targetLabels } from "./target-text.ts";
 
 /** A note has at most this many lines on single protocols. Our choice. */
 const MAX_LINES = 4;
@@ -72,7 +73,7 @@ export function limitSections(decision: Decision): readonly Section[] {
     .sort((a, b) => a.rank - b.rank);
   const lines = eligible.flatMap(({ group, entry }) => {
     const where = groups.length === 1 ? "" : `, with ${names.factors(group.factors)}`;
-    const text = describeEntry(entry, conditionsOf(study, group), study);
+    const text = describeEntry(entry, conditionsOf(study, group), decision);
     return text === undefined
       ? []
       : `${nameOf(entry, decision, names)}${where}: ${text}${passedOverSentence(entry, study, names)}`;
@@ -157,7 +158,12 @@ function conditionNotes(decision: Decision, names: ArmNames): readonly string[] 
 }
 
 /** Returns one or two sentences; `undefined` if every seed meets the limits and no condition was tested. */
-function describeEntry(entry: DecisionEntry, conditions: readonly TestedCondition[], study: Study): string | undefined {
+function describeEntry(
+  entry: DecisionEntry,
+  conditions: readonly TestedCondition[],
+  decision: Decision,
+): string | undefined {
+  const { study } = decision;
   const hasLimits = hasStatedLimits(study);
   const tested = conditions.flatMap((condition) => {
     const outcome = outcomeOf(condition, entry);
@@ -170,7 +176,8 @@ function describeEntry(entry: DecisionEntry, conditions: readonly TestedConditio
   if (seedsMissing === 0 && tested.length === 0) return undefined;
   const others =
     seedsMissing === 0 ? "" : ` (${joinList(labels)} ${labels.length === 1 ? "fails" : "fail"} in the rest)`;
-  const written = `the limits hold in ${count(seeds - seedsMissing)} of ${formatCountOf(seeds, "seed")}${others}.`;
+  const noun = targetLabels(decision).length > 0 ? "written limits" : "limits";
+  const written = `the ${noun} hold in ${count(seeds - seedsMissing)} of ${formatCountOf(seeds, "seed")}${others}.`;
   if (tested.length === 0) return written;
   const { limits, target } = Object.groupBy(failed, (outcome) => (missesOnlyTarget(outcome) ? "target" : "limits"));
   const ofTarget = target && `reliability target, which applies beside them, fails ${list(target)}`;

@@ -74,3 +74,12 @@ export function otherLosersSentences(
   const subject = losers.length > NAMED_MAX ? `${count(losers.length)} other rows` : joinList(losers.map(nameOf));
   return [`${subject} lose an alarm too.`];
 }
+
+/** Names the rows that lose a test alarm, which no count of missed alarms has. */
+export function testLosersSentences(losers: readonly Arm[], nameOf: (arm: Arm) => string): readonly string[] {
+  if (losers.length === 0) return [];
+  const subject = losers.length > NAMED_MAX ? `${count(losers.length)} rows` : joinList(losers.map(nameOf));
+  return [
+    `${subject} ${losers.length === 1 ? "loses" : "lose"} a test alarm, which is injected apart from the counted ones.`,
+  ];
+}

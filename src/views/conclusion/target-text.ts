@@ -79,7 +79,7 @@ export function writeLimits(decision: Decision, columns: readonly ScaledColumn[]
 }
 
 /** The default reliability target is named only where it bars a protocol, or alone bars a value of its only setting. */
-function targetLabels(decision: Decision): string[] {
+export function targetLabels(decision: Decision): string[] {
   const values = findSettingSeries(decision)
     .flatMap(({ points }) => points.map(({ entry }) => entry))
     .filter(({ limits }) => limits.every(({ isMetByMean }) => isMetByMean));

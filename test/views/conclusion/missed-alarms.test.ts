@@ -115,3 +115,17 @@ it("the slowest alarm of the rows that decide a question is not called the slowe
   });
   expect(alarmSentences(concludeStudy(study)).join(" ")).toMatch(/slowest alarm of Ann takes 7\b/);
 });
+
+it("a row that decides nothing is named if it loses only a test alarm", () => {
+  const namedWith = (slowestAlarm) => {
+    const figures = { events: 10, trueEvents: 10, missedEvents: 0, slowestAlarm: ARRIVED };
+    const arms = [
+      arm("a", { ...figures, days: 900 }),
+      arm("b", { ...figures, days: 500 }),
+      arm("c", { ...figures, slowestAlarm }),
+    ];
+    const study = studyWith(arms, { protocolTitles: TITLES, verdict: { by: "lifetime" } });
+    return namesIn(alarmSentences(concludeStudy(study)).join(" ")).includes("Cy");
+  };
+  expect([ARRIVED, { ...LOST, isTest: true }].map(namedWith)).toEqual([false, true]);
+});

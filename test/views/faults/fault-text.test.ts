@@ -21,11 +21,11 @@ const reportOf = (gateway, rival, relayLoss) => ({
 
 it("a fault's summary gives missed alarms, late alarms, recovery time and battery cost, in that order", () => {
   expect(faultSentences(reportOf(impact({ missed: 0 }), impact({ heardAgainS: 3100 })))).toEqual([
-    "In 6 gateway outages of 1 h, MQTT hears 2 alarms late.",
+    "In 6 gateway outages of 1 h, MQTT hears 2 alarms late, summed over the nodes.",
     "After each gateway outage, MQTT recovers within 3 min, and has lost 6 h of battery life.",
   ]);
   expect(faultSentences(reportOf(impact({ energyS: 0 }), impact({ heardAgainS: 3100 })))).toEqual([
-    "In 6 gateway outages of 1 h, MQTT misses 1 alarm and hears 2 late.",
+    "In 6 gateway outages of 1 h, MQTT misses 1 alarm and hears 2 late, summed over the nodes.",
     "After each gateway outage, MQTT recovers within 3 min (Resonance: 52 min).",
   ]);
 });

@@ -43,14 +43,17 @@ const SECONDS = `(?:${ZEPHYR_CLOCK}|\\d\\d?:\\d\\d?:\\d\\d?(?:[.,:]\\d{1,9})?)`;
 const CLOCK = `(?<clock>(?:${SECONDS}|\\d\\d?:\\d\\d|\\d\\d\\.\\d\\d\\.\\d\\d(?:\\.\\d{1,9})?)${ZONE})`;
 const THEN = "(?:[T:_\\t-]|,? {1,3}| [-_] |\\] ?\\[| time=)";
 const NO_TIME_NEXT = "(?!\\W*\\d+[-/.:]\\d+[-/.:]\\d)";
+/** In "22 Jul 14:15:21", 14 is the hour, and neither a year nor a day. */
+const NO_CLOCK_NEXT = "(?!(?<= )\\d\\d?:\\d\\d:\\d\\d(?!:\\d))";
+const LAST_YEAR = "(?: (?<year>(?:19|20)\\d\\d))?";
 
 /** Notations of a time; of those that start at the same place, the first counts. */
 const NOTATIONS = [
-  `(?<date>\\d{4}[-/.](?:\\d\\d?|${MONTH})[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.](?:\\d\\d){1,2}|\\d\\d?[-/ ]${MONTH}[-/ ](?:\\d\\d){1,2}|${MONTH} {1,2}\\d\\d?,? \\d{4})${THEN}(?:${CLOCK}|(?<digits>[0-2]\\d-[0-5]\\d-[0-5]\\d(?:\\.\\d{1,9})?))`,
+  `(?<date>\\d{4}[-/.](?:\\d\\d?|${MONTH})[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.](?:\\d\\d){1,2}|\\d\\d?[-/ ]${MONTH}[-/ ]${NO_CLOCK_NEXT}(?:\\d\\d){1,2}|${MONTH} {1,2}\\d\\d?,? \\d{4})${THEN}(?:${CLOCK}|(?<digits>[0-2]\\d-[0-5]\\d-[0-5]\\d(?:\\.\\d{1,9})?))`,
   // After a clock, 1.2.10 is more likely a version or an address, so a dotted date needs its whole year.
   `(?<clock>(?:${SECONDS}|\\d\\d?:\\d\\d)${ZONE})(?:,? {1,3}| - )(?<date>\\d{4}[-/.]\\d\\d?[-/.]\\d\\d?|\\d\\d?[-/.]\\d\\d?[-/.]\\d{4}|\\d\\d?[-/]\\d\\d?[-/]\\d\\d|\\d\\d?[-/ ]${MONTH}[-/ ]\\d{4})(?![-/.:]\\d|[ T_]\\d\\d?:\\d)`,
-  `(?<month>${MONTH}|${JOURNAL_MONTH})[-/ ] ?(?<day>\\d\\d?)${THEN}${CLOCK}(?: (?<year>(?:19|20)\\d\\d))?`,
-  `(?<day>\\d\\d?)[-/ ](?<month>${MONTH})${THEN}${CLOCK}`,
+  `(?<month>${MONTH}|${JOURNAL_MONTH})[-/ ] ?${NO_CLOCK_NEXT}(?<day>\\d\\d?)${THEN}${CLOCK}${LAST_YEAR}`,
+  `(?<day>\\d\\d?)\\.?[-/ ](?<month>${MONTH})${THEN}${CLOCK}${LAST_YEAR}`,
   `(?<year>(?:19|20)?\\d\\d)(?<month>${MM})(?<day>${DD})${THEN}(?:${CLOCK}|(?<digits>[0-2]\\d[0-5]\\d[0-5]\\d(?:\\.\\d{1,9})?))`,
   `(?<month>${MM}|[1-9](?=\\D))[-/.]?(?<day>${DD}|(?<=\\D)[1-9])${THEN}${CLOCK}`,
   "(?<![\\w-])(?<unix>1\\d{9})(?! ?ms\\])\\.?(?<fraction>(?<=\\.)\\d{1,9}|\\d{3})?",

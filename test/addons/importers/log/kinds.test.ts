@@ -296,3 +296,8 @@ describe("a log that cannot be read", () => {
     expect(message.match(/"[^"]*"/g)?.length ?? 0).toBeLessThanOrEqual(3);
   });
 });
+
+it("quotes the cells that keep a named column from being one of times", () => {
+  const rows = Array.from({ length: 20 }, (_, i) => `${i < 8 ? 1000 * i : "RTC_ERR"},${400 + i}`);
+  expect(() => understood(`uptime,co2\n${rows.join("\n")}`, { timestamp: "uptime (ms)" })).toThrow(/RTC_ERR/);
+});

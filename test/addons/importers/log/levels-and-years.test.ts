@@ -1,7 +1,7 @@
 /** Levels after a separator, and dates without a year. */
 
 import { expect, it } from "vitest";
-import { yearCounter } from "../../../../models/data/table/log-time.ts";
+import { findLogTime, yearCounter } from "../../../../models/data/table/log-time.ts";
 import { messagesOf } from "./support.ts";
 
 const ROUTINE = ["Pump started", "Valve of the north tank is open", "Waiting for the next batch", "Belt runs again"];
@@ -29,4 +29,14 @@ it.each([
   { months: [1, 11], years: [2024, 2023], isNewestFirst: true },
 ])("the months $months lie in $years", ({ months, years, isNewestFirst }) => {
   expect(months.map(yearCounter(isNewestFirst))).toEqual(years);
+});
+
+it.each([
+  ["Sat 22 Jul 14:15:21 UTC 2017 open", "2017-07-22T14:15:21 UTC"],
+  ["22. Jul 14:15:21 2017 open", "2017-07-22T14:15:21"],
+  ["22 Jul 14:15:21.123 open", "2000-07-22T14:15:21.123"],
+  ["22 Jul 17 14:15:21 open", "22 Jul 17 14:15:21"],
+  ["22/Jul/17:14:15:21 open", "22/Jul/17 14:15:21"],
+])("the hour after a month's name is neither a year nor a day: %s", (line, cell) => {
+  expect(findLogTime(line).cell(() => 2000)).toBe(cell);
 });

@@ -36,7 +36,7 @@ export function alarmSentences(decision: Decision): readonly string[] {
   const isLostUncounted = alarm.delayS === undefined && !isCounted(alarm);
   const lost = findLostAlarms(decision);
   // Their delay is "never", although the count may have no miss of theirs.
-  const tested = others.filter((arm) => lost.some((one) => one.arm === arm && one.isTest) && !isMissed(arm));
+  const tested = others.filter((arm) => lost.some((loss) => loss.arm === arm && loss.isTest) && !isMissed(arm));
   const sentences = [
     // The count cannot speak for a row whose values are unreadable.
     ...(isLostUncounted && missStatistics(alarm.arm) === undefined && !alarm.isTest ? [] : counts),

@@ -1,7 +1,7 @@
 /** A tuned study with a log and an own module, run from an installed package by workers in empty folders. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { afterAll, expect, it, onTestFinished } from "vitest";
@@ -39,7 +39,8 @@ if (process.env.BLOCKS_JOB) {
 /** Lays out the package's programs and declared dependencies as npm does. BullMQ must then come from the bundle. */
 async function install(): Promise<void> {
   const { files, dependencies } = JSON.parse(read("package.json"));
-  for (const path of ["package.json", ...files.filter((path) => path.startsWith("src/"))])
+  const sources = files.filter((pattern) => pattern.startsWith("src/"));
+  for (const path of ["package.json", ...globSync(sources, { cwd: root })])
     cpSync(join(root, path), join(installed, path), { recursive: true });
   mkdirSync(join(installed, "dist"));
   if (isToRun(BUNDLE)) cpSync(BUNDLE, join(installed, "dist/program"), { recursive: true });

@@ -1,6 +1,6 @@
 // Exit code 70 means that the program could not start. `claiming(version)` gives Node options that fake the Node version.
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { VERSION } from "../../src/run/version.ts";
@@ -61,7 +61,8 @@ describe("an installed package", () => {
   function install(name: string): string {
     const folder = join(temporary.folder, name, "node_modules/resonance-sim");
     const sources = JSON.parse(read("package.json")).files.filter((path) => path.startsWith("src/"));
-    for (const path of ["package.json", ...sources]) cpSync(join(root, path), join(folder, path), { recursive: true });
+    for (const path of ["package.json", ...globSync(sources, { cwd: root })])
+      cpSync(join(root, path), join(folder, path), { recursive: true });
     return folder;
   }
   const launcherIn = (folder: string) => join(folder, "src/cli/resonance.mjs");

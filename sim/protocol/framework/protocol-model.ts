@@ -99,6 +99,8 @@ export interface ProtocolContext extends SampleSymbols {
   readonly hasDtls?: true;
   /** Whether nodes receive only after their own transmissions (LoRaWAN class A). */
   readonly hearsAfterSending?: boolean;
+  /** Whether the gateways share one server, which holds the sessions (LoRaWAN). */
+  readonly hasNetworkServer?: boolean;
   /** Whether nodes lose their connections as they sleep. */
   readonly forgetsConnections?: boolean;
   /** Whether sleeping nodes miss unexpected datagrams, which are not buffered. */

@@ -145,7 +145,7 @@ describe("a search", () => {
   };
 
   it("puts a line on TSCH, and names that mode", { timeout: 120_000 }, async () => {
-    const { mode, tuned } = await swept("mqtt-sn", "nodes.count=6", "duration=3 h");
+    const { mode, tuned } = await swept("mqtt-sn", "nodes.count=8", "duration=3 h");
     expect(mode).toBe("tsch");
     expect(tuned).toContain("kind: tsch");
   });

@@ -43,6 +43,7 @@ describe.each([
 
   it.each(["kept", "lost"])("serves all again once it returns with its memory %s", (memory) => {
     const fault = `faults=[{ who: [gateway-1], at: 2 min, for: 10 min, memory: ${memory} }]`;
-    expect(metricsOf(...LATE, fault).settledDeliveryRatio).toBe(1);
+    // At 30 min, a retransmission of MQTT-SN is still under way.
+    expect(metricsOf(...LATE, "duration=31 min", fault).settledDeliveryRatio).toBe(1);
   });
 });

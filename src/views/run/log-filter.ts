@@ -100,16 +100,14 @@ export class LogFilter {
     const empty = Object.fromEntries(
       Object.entries(tables).flatMap(([name, table]) => (ROW_TABLES.has(name) ? [[name, withoutRows(table)]] : [])),
     );
-    const protocols = Object.entries(result.protocols).map(([name, { texts: _, ...own }]) => [name, own]);
-    return this.apply({
-      result: { ...result, protocols: Object.fromEntries(protocols) },
-      tables: { ...tables, ...empty },
-    });
-  }
-
-  /** The answer of a filtered study, without its list of alarms, whose times are only their numbers. */
-  applyToAnswer(answer: Answer): Answer {
-    return { ...answer, sections: answer.sections.filter(({ id }) => id !== "alarms") };
+    const protocols = Object.entries(result.protocols).map(([name, { texts: _, ...own }]) => [
+      name,
+      { ...this.apply(own), ...(own.alarms && { alarms: own.alarms.map((outcome) => this.#numberAlarm(outcome)) }) },
+    ]);
+    return {
+      result: { ...this.apply({ ...result, protocols: {} }), protocols: Object.fromEntries(protocols) },
+      tables: this.apply({ ...tables, ...empty }),
+    };
   }
 
   applyToAdvice(advice: StudyAdvice): StudyAdvice {
@@ -119,6 +117,11 @@ export class LogFilter {
   #rename(text: string): string {
     return this.#aliases.size === 0 ? text : text.replace(this.#pattern, (name) => this.#aliases.get(name)!);
   }
+}
+
+/** The answer of filtered results, without its list of alarms, whose times are only their numbers. */
+export function withoutAlarmList(answer: Answer): Answer {
+  return { ...answer, sections: answer.sections.filter(({ id }) => id !== "alarms") };
 }
 
 function withoutRows(table: object): object {

@@ -111,6 +111,17 @@ describe.each([["run"], ["sweep", "--seeds", "2"]])("%s", (verb, ...flags) => {
   });
 });
 
+it("a run's page counts the alarm of a shared log once, as the terminal does", async () => {
+  const rows = Array.from({ length: 40 }, (_, row) => `2031-03-02 00:${10 + row},${row % 20 === 9 ? 137.8 : 70}`);
+  write("shared.csv", `timestamp,value\n${rows.join("\n")}\n`);
+  const scenario = SCENARIOS.readings.replace("pulse.csv, node: patient", "shared.csv");
+  const out = join(folder, "shared");
+  const { stdout } = await called("run", write("shared.yaml", scenario), "--out", out);
+  const countIn = (text) => /any\sof\sthe\s(\d+)/.exec(text)[1];
+  expect([stdout, readFileSync(join(out, "report.html"), "utf8")].map(countIn)).toEqual(["2", "2"]);
+  expect(findCanaries(out)).toEqual({});
+});
+
 it("advise hides its log", async () => {
   const out = join(folder, "advice");
   const options = [

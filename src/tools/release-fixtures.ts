@@ -43,6 +43,7 @@ const FIXTURES: readonly Fixture[] = [
   { name: "distilled", command: "run", since: "0.14.0" },
   { name: "tried", command: "run", since: "0.14.0", flags: ["--try"] },
   { name: "layouts", command: "sweep", since: "0.16.0" },
+  { name: "quantities", command: "run", since: "0.20.0" },
 ];
 
 /** Pages and charts are large, and `report` derives them from the other files. `derived.json` lists their paths. */

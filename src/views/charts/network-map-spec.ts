@@ -171,7 +171,8 @@ function fillEncoding({ shade }: MapData, shadings: readonly NodeValues[]) {
   const domain = min < max ? [min, max] : [min - Math.abs(min) / 2 - 1e-9, min + Math.abs(min) / 2 + 1e-9];
   const range =
     shade!.column === "energyJ" ? { range: COLOUR_RANGE.ramp, reverse: true } : { range: COLOUR_RANGE.ramp };
-  const format = shade!.isShare ? { format: "~%" } : { format: ",.3~r" };
+  // Without a precision, labels get the digits that tell the ticks apart.
+  const format = { format: shade!.isShare ? "~%" : isLog ? ",.3~r" : ",f" };
   const ticks = isLog ? { values: [...logTicks([min, max])] } : {};
   // No legend if all values are equal.
   const legend =

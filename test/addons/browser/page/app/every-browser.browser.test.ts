@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { parse } from "csv-parse/sync";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { called } from "../../../../cli/call.ts";
 import { temporaryFolder } from "../../../../cli/temporary.ts";
@@ -134,9 +135,9 @@ for (const [name, path, start] of [
       await tab.open(urlOf("grid", "report.html"));
       const save = async (form: string) =>
         (await tab.download(`${all(`[data-view=lines] [value=${form}]`)}[0].click()`)).content.toString();
-      for (const [title, metric, perBase, isWilson] of [
-        ["PDR (%)", "deliveryRatio", 100, true],
-        ["error", "rmse", 1, false],
+      for (const [title, metric, isWilson] of [
+        ["PDR (%)", "deliveryRatio", true],
+        ["error", "rmse", false],
       ] as const) {
         await enter("[name=explorer] [name=metric]", JSON.stringify(title));
         await until(`${all("[data-view=lines] svg")}[0]?.textContent.includes(${JSON.stringify(title)})`);
@@ -145,18 +146,16 @@ for (const [name, path, start] of [
         expect(svg.match(/<text/g)).toHaveLength(shown.length);
         expect([svg.includes(title), svg.includes("Wilson")]).toEqual([true, isWilson]);
 
-        const [head, ...rows] = (await save("csv"))
-          .trim()
-          .split("\r\n")
-          .map((line) => line.split(","));
+        const rows = parse(await save("csv"), { columns: true, bom: true });
+        const rounded = (...values) => values.map((value) => Number(value).toPrecision(5)).join();
         const estimates = grid.comparison.groups[0].arms.map(
           ({
             estimates: {
               [metric]: { mean, interval },
             },
-          }) => [mean, interval.low, interval.high].map((value) => Number((value * perBase).toPrecision(5))).join(),
+          }) => rounded(mean, interval.low, interval.high),
         );
-        expect(rows.map((row) => row.slice(head.indexOf("value")).join()).sort()).toEqual(estimates.sort());
+        expect(rows.map(({ mean, low, high }) => rounded(mean, low, high)).sort()).toEqual(estimates.sort());
       }
     });
 
@@ -184,9 +183,9 @@ for (const [name, path, start] of [
       await press("Edit the scenario");
       await until(`${all("textarea")}[0].value.includes("delta: 5")`);
       const text = await tab.evaluate(`${all("textarea")}[0].value`);
-      await until(`${all(".ask-headline")}[0].textContent !== "Baseline" && ${control("Save my site.yaml")}`);
-      expect(await tab.download(`${control("Save my site.yaml")}.click()`)).toEqual({
-        name: "my site.yaml",
+      await until(`${all(".ask-headline")}[0].textContent !== "Baseline" && ${control("Save my site-changed.yaml")}`);
+      expect(await tab.download(`${control("Save my site-changed.yaml")}.click()`)).toEqual({
+        name: "my site-changed.yaml",
         content: Buffer.from(text),
       });
 
@@ -207,9 +206,9 @@ for (const [name, path, start] of [
     });
 
     it.each([
-      ["A town’s LoRa mesh", "town-links.csv"],
-      ["The temperature of a machine", "machine-temperature-sample.csv"],
-    ])("shares the example “%s” by a link, and saves its file", async (example, file) => {
+      ["A town’s LoRa mesh", "town-links.csv", /town/],
+      ["The temperature of a machine", "machine-temperature-sample.csv", /temperature/i],
+    ])("shares the example “%s” by a link, and saves its file", async (example, file, title) => {
       await tab.open(urlOf("page.html"));
       await press(example);
       await until(control(`Save ${file}`));
@@ -231,6 +230,7 @@ for (const [name, path, start] of [
       await tab.evaluate(`location.hash = ${JSON.stringify(new URL(link).hash)}`);
       await press("Simulate it");
       await until(`${all(".film-panels")}[0]`);
-      expect(await textsOf("#live h2, .problems li")).toEqual([]);
+      // Only the shared scenario's title is left, and nothing of the example that was open.
+      expect(await textsOf("#live h2, .problems li")).toEqual([expect.stringMatching(title)]);
     });
   });

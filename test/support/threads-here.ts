@@ -17,6 +17,7 @@ export function threadHere(work: (job: never, reply: (message: unknown) => void)
   const reply = (message: unknown) => emitUnlessEnded("message", structuredClone(message));
   const runJob = async (job: unknown) => work(job as never, reply);
   return Object.assign(thread, {
+    ref() {},
     postMessage(message: unknown) {
       const job = structuredClone(message);
       setImmediate(() => isEnded || runJob(job).catch((error) => emitUnlessEnded("error", error)));

@@ -134,7 +134,8 @@ function ringedFigure(plot: CurvePlot, chosen: readonly Arm[]): CurveFigure {
 /** The cumulative distribution of a metric whose parts are `below10`, `below20` and so on, with a line for each arm. */
 function drawDistribution(study: Study, curves: readonly ReferenceCurve[]): Drawn {
   const [{ metric }] = curves;
-  const parts = metricParts(metric);
+  // A part without a number, such as `reach.all`, is no point of the distribution.
+  const parts = metricParts(metric).filter((part) => /\d$/.test(part));
   const names = new ArmNames(study);
   const y = { ...columnFor(parts[0], []), title: `messages with less ${metric}` };
   const points = study.arms.map((arm) => ({

@@ -88,11 +88,14 @@ function summariseAssumption(study: Study, assumption: Assumption, contenders: C
   };
 }
 
-/** The changes with which a site measures one day, in which its gateway is off once. */
+/** Enough for the outages of most seeds to be near their mean. Our choice. */
+export const OUTAGE_DAYS = 4;
+
+/** The changes with which a site's gateway is off once a day. An outage at a fixed time would count only once in a life. */
 function withDailyOutage(file: string, warmupMin: number): object {
   const faults = parseContent(read(file)).faults as readonly object[];
-  const outage = { who: "gateways", at: "12 h", for: "10 min" };
-  return { duration: `${warmupMin + 24 * 60} min`, faults: [...faults, outage] };
+  const outage = { who: "gateways", every: "1 d", for: "10 min" };
+  return { duration: `${warmupMin + OUTAGE_DAYS * 24 * 60} min`, faults: [...faults, outage] };
 }
 
 interface AssumptionSite {
@@ -177,7 +180,7 @@ const WITHOUT_OWN_RETRY_RULES = ["mqtt-sn", "unicast"].map(
 
 const START: AssumptionSite = {
   file: "scenarios/start.yaml",
-  set: ["seed=start-assumptions-9", ...LPL_RIVALS],
+  set: ["seed=start-assumptions-10", ...LPL_RIVALS],
   ofSite: { [COLD_START]: { routing: "rpl", rpl: COLD_RPL }, [OUTAGES]: withDailyOutage("scenarios/start.yaml", 70) },
   contenders: {
     "mqtt-sn": ON_TSCH,
@@ -187,9 +190,10 @@ const START: AssumptionSite = {
     "resonance-full": {
       // The findings allow more missed alarms than the first example does.
       Defaults: { [INTERVAL]: "750 ms", [COPIES]: 3, ttl: 6, repeatAlarms: "off" },
+      "Capture margin of 3 dB": { threshold: "6 Hz" },
       [LOSSY]: { [INTERVAL]: "710 ms", [BEACON]: "337 s" },
       [CC2420]: { [INTERVAL]: "630 ms", [BEACON]: "337 s", [COPIES]: 4, threshold: "6 Hz" },
-      [OFFICE]: { [INTERVAL]: "950 ms", ttl: 5 },
+      [OFFICE]: { [INTERVAL]: "900 ms", ttl: 5 },
     },
   },
 };

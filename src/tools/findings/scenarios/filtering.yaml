@@ -22,7 +22,7 @@ verdict:
   by: lifetime
   require: [overallNrmse <= 0.05, pdr >= 95 %, missedAlarms <= 5 %, p90 latency <= 3 s]
 routing: known # there is only one hop
-# `tune` chose the first power and the deadband at 1 s, on other seeds. The batches were set by hand, to fill the latency limit.
+# The power and the deadbands were chosen on other seeds. The batches were set by hand, to fill the latency limit.
 # Both use that power, since a higher one would cost usable charge.
 protocols:
   every-sample: { kind: mqtt-sn, qos: -1, payload: binary, radio: { txPower: -4 dBm } }
@@ -31,5 +31,6 @@ sweep:
   together:
     sensor.every: [300 ms, 1 s, 3 s, 10 s, 60 s]
     protocols.every-sample.batch: [2.8 s, 2.1 s, "off", "off", "off"]
+    protocols.mqtt-sn.delta: [8 Hz, 7.5 Hz, 10 Hz, 10 Hz, 10 Hz]
     duration: [5 h, 5 h, 7 h, 13 h, 25 h]
 repeat: { seeds: 4 }

@@ -1,6 +1,6 @@
 # These settings were improved by hand. None was chosen on the seeds of this file.
 title: Reporting to a gateway along a tunnel
-seed: confirm-deep-8
+seed: confirm-deep-9
 duration: 16 h
 warmup: 4 h
 nodes: { count: 24, gateways: 1, clockDrift: 20 ppm, placement: { kind: line, spacing: 36 m, gateway: end } }
@@ -104,7 +104,7 @@ protocols:
             schedule:
               {
                 beaconSlotframe: 6397,
-                unicastSlotframe: 73,
+                unicastSlotframe: 67,
                 broadcastSlotframe: 2459,
                 rootRule: true,
                 rootSlotframe: 19,

@@ -1,6 +1,13 @@
 /** The text on the assumptions behind the README's conclusions: its section of the paper, and its results on the data page. */
 import type { Value } from "./contest.ts";
-import { ASSUMPTION_NAMES, type Assumption, type AssumptionStudy, CC2650, OUTAGES } from "./definitions/assumptions.ts";
+import {
+  ASSUMPTION_NAMES,
+  type Assumption,
+  type AssumptionStudy,
+  CC2650,
+  OUTAGE_DAYS,
+  OUTAGES,
+} from "./definitions/assumptions.ts";
 import { ratio, table, times, whole } from "./format.ts";
 import { nameOf, ratioBetween } from "./standings.ts";
 import type { Results } from "./summary.ts";
@@ -98,14 +105,14 @@ export function renderAssumptions(results: Results): string {
     });
   return `## What the conclusions rest on
 
-Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), links can be lossier or more uneven than ours, and a network must also start and survive outages. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The sections above match the row "No wait before a retry", since real stacks offer that rule and it helps MQTT-SN. The first two columns are for the site of \`npm start\`, which has an accelerometer, and free routes except in the cold start. A cold start has no routes and no synchronisation at first, and is measured after the warm-up.
+Real stacks differ in some [rules of low-power listening](models/radios.md#rules-in-which-stacks-differ), links can be lossier or more uneven than ours, and a network must also start and survive outages. Each row of the table changes such an assumption, and gives each side [the best settings and mode](findings-data.md#assumptions) that we found for it. The figures are ratios of lifetimes. The sections above match the row "No wait before a retry", since real stacks offer that rule and it helps MQTT-SN. The first two columns are for the site of \`npm start\`, which has an accelerometer, and free routes except in the cold start. A cold start has no routes and no synchronisation at first, and is measured after the warm-up. The gateway's outages come at random times, once a day on average, and those runs measure ${OUTAGE_DAYS} days.
 
 ${table(["Assumption", ...heads], rows)}
 
 **The first and third conclusions hold under every assumption, and gossip never wins towards a gateway.** It ties there on lossy links with the CC2420's rule. The gain of phase locking vanishes if unicast senders learn how their neighbours' clocks drift, by a rule of our own.
 
-- **Towards a gateway, MQTT-SN's lead depends on its choice of listening mode.** If it has only TSCH and the gateway is off once a day, its nodes scan for the network, and the full stack lasts ${times(testConclusion(results, ONLY_TSCH, OUTAGES) as Value)} as long. If it has only low-power listening, the full stack outlasts it where senders keep a fixed guard time or learn no phases, as ContikiMAC's do.
-- **That lead also depends on the port of each MAC.** A [real CC2650](../src/tools/validation/README.md#real-nodes) keeps its radio on for longer in each check and cell. With both of its times, MQTT-SN lasts ${gatewayLead(CC2650)} as long as the full stack, against ${gatewayLead("Defaults")} with the defaults. The latter predates TSCH's early start, which alone costs MQTT-SN about 5 %. With its TSCH alone, MQTT-SN on TSCH no longer outlasts the full stack, and keeps a lead by changing to low-power listening. Both rows keep the defaults' settings, and charge the extra time at the full receive current, which overstates it.
+- **Towards a gateway, MQTT-SN's lead depends on its choice of listening mode.** If it has only TSCH and the gateway is off once a day, its nodes scan for the network, and the full stack ties with it, at a ratio of ${ratio(testConclusion(results, ONLY_TSCH, OUTAGES) as Value)}. If it has only low-power listening, the full stack outlasts it where senders keep a fixed guard time or learn no phases, as ContikiMAC's do.
+- **That lead also depends on the port of each MAC.** A [real CC2650](../src/tools/validation/README.md#real-nodes) keeps its radio on for longer in each check and cell. With both of its times, MQTT-SN lasts ${gatewayLead(CC2650)} as long as the full stack, against ${gatewayLead("Defaults")} with the defaults. With its TSCH alone, MQTT-SN on TSCH no longer outlasts the full stack, and keeps a lead by changing to low-power listening. Both rows keep the defaults' settings, and charge the extra time at the full receive current, which overstates it.
 - **In an office's fading channel, all four conclusions hold.** Links fade in every row, but this one has the whole [environment](models/channel.md#environments) \`office\`, with 7 dB of shadowing instead of none at the first site and 3 dB in the line. The flood's lead among neighbours is smallest there: it needs a higher hop limit, while MQTT-SN's nodes can wake less often.
 - **Among neighbours, MQTT-SN needs its broker for every message.** With the daily outage, none of the settings that we tried met the limits.`;
 }

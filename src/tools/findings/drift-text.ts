@@ -26,23 +26,30 @@ const isTie = (a: number, b: number): boolean => Math.max(a / b, b / a) < TIE_FA
 const addedPercents = ({ filtered, sent }: Signal): readonly number[] =>
   (["deadband", "filter"] as const).map((side) => 100 * (sent[side].updates / filtered[side].updates - 1));
 
+/** The signals with several samples between two heartbeats. The office's log has only one. */
+const FREQUENT = ["drift", "machine-log"] as const;
+
 function listStatements(results: Results): Statements {
   const signals = DRIFT_NAMES.map((name) => results[name]);
-  const pairs = signals.flatMap(({ filtered, sent }) => [filtered, sent]);
-  const logs = [results["machine-log"], results["office-log"]];
+  const frequent = FREQUENT.map((name) => results[name]);
+  const office = results["office-log"].filtered;
   return {
-    "the filter ties with a deadband on drifting signals": pairs.every(({ deadband, filter }) =>
-      (["updates", "nrmse", "lifeDays"] as const).every((metric) => isTie(filter[metric], deadband[metric])),
-    ),
-    "both miss about half of the logs' alarms": logs
-      .flatMap(({ filtered }) => sidesOf(filtered).map(missedShare))
-      .every((share) => share > 1 / 3 && share < 2 / 3),
+    "with frequent samples, the filter ties with a deadband in updates and lifetime": frequent
+      .flatMap(({ filtered, sent }) => [filtered, sent])
+      .every(({ deadband, filter }) =>
+        (["updates", "lifeDays"] as const).every((metric) => isTie(filter[metric], deadband[metric])),
+      ),
+    "both then miss alarms": frequent
+      .flatMap(({ filtered }) => sidesOf(filtered))
+      .every((side) => side.missedAlarms > 0),
+    "in the office, only the filter misses alarms":
+      office.deadband.missedAlarms === 0 && office.filter.missedAlarms > 0,
     "sent crossings leave no missed or false alarm": signals
       .flatMap(({ sent }) => sidesOf(sent))
       .every(({ missedAlarms, falseAlarms }) => missedAlarms + falseAlarms === 0),
-    "the filter misses more alarms, and only it raises false ones": signals.every(
+    "the filter misses at least as many alarms, and only it raises false ones": signals.every(
       ({ filtered: { deadband, filter } }) =>
-        filter.missedAlarms > deadband.missedAlarms && filter.falseAlarms > 0 && deadband.falseAlarms === 0,
+        filter.missedAlarms >= deadband.missedAlarms && filter.falseAlarms > 0 && deadband.falseAlarms === 0,
     ),
     "sent crossings hardly shorten a lifetime": signals.every(({ filtered, sent }) =>
       (["deadband", "filter"] as const).every((side) => sent[side].lifeDays > 0.99 * filtered[side].lifeDays),
@@ -63,14 +70,17 @@ export function renderDrift(results: Results): string {
       ...[deadband, filter].map((side) => formatShare(missedShare(side))),
     ];
   });
-  const added = DRIFT_NAMES.flatMap((name) => addedPercents(results[name]));
+  const added = FREQUENT.flatMap((name) => addedPercents(results[name]));
+  const missed = FREQUENT.flatMap((name) => sidesOf(results[name].filtered).map((side) => 100 * missedShare(side)));
   return `## Drifting signals and real logs
 
-**The signals of all other sections only jump. On signals that drift, the filter still ties with a deadband in updates and error, but both miss about half of the alarms in two real logs.** A reading can creep across an alarm's limit by less than the deadband, and is then withheld. We compared Resonance's filter with an equal deadband on MQTT-SN, for three temperatures.
+**The signals of all other sections only jump. On signals that drift, the filter still ties with a deadband in updates, but both miss ${range(missed, 0, " to ")} % of the alarms if samples are frequent.** A reading can creep across an alarm's limit by less than the deadband, and is then withheld until the next heartbeat, up to an hour later. We compared Resonance's filter with an equal deadband on MQTT-SN, for three temperatures.
 
 ${table(["Signal", "Updates, filter ÷ deadband", "Alarms", "Missed by the deadband", "Missed by the filter"], rows)}
 
-**Neither misses an alarm if nodes [send each crossing of the limit](guides/faults.md#send-the-crossings),** which takes ${range(added, 0, " to ")} % more updates. The published Resonance has no such rule. Without it, the filter misses slightly more alarms than the deadband, and raises some false ones, since it rounds its readings.
+The office's log has one sample an hour, so the heartbeats deliver every reading. Only the filter misses alarms there, since it rounds its readings.
+
+**Neither misses an alarm if nodes [send each crossing of the limit](guides/faults.md#send-the-crossings),** which takes ${range(added, 0, " to ")} % more updates for the first two signals. The published Resonance has no such rule. Without it, the filter misses at least as many alarms as the deadband, and its rounding raises some false ones.
 The shares depend on [our limits](findings-data.md#drifting-signals-and-real-logs), which lie within the logs' usual range. A deadband never withholds an alarm that exceeds its limit by more than the deadband. The logs are from the Numenta Anomaly Benchmark.`;
 }
 

@@ -19,7 +19,7 @@ import { TOPICS, topicOf } from "./topics/index.ts";
 
 const SUMMARY = `# When does Resonance beat MQTT?
 
-**Where nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly.** Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly. On [signals that drift](#drifting-signals-and-real-logs), both miss alarms unless nodes send each crossing of the limit. If the gateway is [sometimes off](#what-the-conclusions-rest-on), MQTT-SN stays ahead only with low-power listening, and not on TSCH.
+**Where nodes report numbers to a gateway, Resonance did not beat the best MQTT-SN with a deadband. Resonance's gossip can win where nodes need each other's readings quickly.** Its filter saves as many messages as a deadband does, which matters if messages are frequent or costly. On [signals that drift](#drifting-signals-and-real-logs), both can miss alarms unless nodes send each crossing of the limit. If the gateway is [sometimes off](#what-the-conclusions-rest-on), MQTT-SN stays ahead only with low-power listening, and not on TSCH.
 
 With a *deadband*, a node sends a reading only if it has changed enough. The *full stack* has [all five parts of Resonance](resonance.md), and *the flood* has only its gossip, its phase locking and a deadband.
 All results are for nRF52840 nodes with IEEE 802.15.4 on CR2032 cells, and *lifetime* is the time until the first cell is empty.`;
@@ -34,7 +34,7 @@ ${lifetimeTable(results)}
 
 ᵀ marks a protocol that runs on TSCH's time slots. Each figure is [the better of two](findings-data.md#hand-settings-against-the-search): with the settings that \`tune\` found, and with settings that we improved by hand.
 
-**Resonance leads clearly only among neighbours with one distant broker.** With a second broker, the flood lasts ${formatShare(tabledLead(results, "two-brokers", "flood") - 1)} longer than MQTT-SN on TSCH, which is at the edge of a tie.
+**Resonance leads only in the line of 24 neighbours, and by far only with one distant broker.** With a second broker, the flood lasts ${formatShare(tabledLead(results, "two-brokers", "flood") - 1)} longer than MQTT-SN on TSCH.
 If the moving nodes roam a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m, only the flood meets the limits, and lasts ${wide("flood")} years. MQTT-SN on TSCH lasts ${wide("mqtt-sn-tsch")} years there, but its messages are too late.`;
 }
 
@@ -47,7 +47,7 @@ Twenty-four nodes line a tunnel. On the left, they report to a gateway at its en
 <img src="figures/latency.png" width="760" alt="Lifetime against the latency limit, for readings that go to the gateway and to neighbours">
 
 - **If readings go to the gateway, MQTT-SN leads at limits of 1 to 5 s,** since gossip cannot shorten that path. From 20 s, the two tie.
-- **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN on TSCH catches up at about 20 s.
+- **If readings go to neighbours, the flood leads under a tight limit.** In this tunnel, MQTT-SN on TSCH catches up at about 30 s.
 
 The lead among neighbours depends on the layout:
 

@@ -56,14 +56,14 @@ export function checkStatements(results: Results): void {
       "MQTT-SN on TSCH is too late there": listMissedLimits(entryOf(results["wide-field"], "mqtt-sn-tsch")).some(
         ({ metric }) => metric === P90_LATENCY,
       ),
-      "in the table, Resonance leads among neighbours with one broker, and at no other site except that with two":
-        SITES.filter((site) => site !== "two-brokers").every((site) =>
+      "in the table, Resonance leads among neighbours with one or two brokers, and at no other site": SITES.every(
+        (site) =>
           ["flood", "full-stack"].every(
-            (protocol) => leads(tabledLead(results, site, protocol)) === (site === "neighbours"),
+            (protocol) => leads(tabledLead(results, site, protocol)) === ["neighbours", "two-brokers"].includes(site),
           ),
-        ),
-      "with two brokers, the flood's lead over MQTT-SN on TSCH is at the edge of a tie":
-        Math.abs(tabledLead(results, "two-brokers", "flood") - 1 - SEARCH_SCATTER) < 0.03 &&
+      ),
+      "a second broker shrinks that lead, with MQTT-SN on TSCH":
+        tabledLead(results, "two-brokers", "flood") < tabledLead(results, "neighbours", "flood") &&
         bestKnown(results, "two-brokers", "mqtt-sn").isOnTsch,
       "under every assumption, each side has its best within the limits": Object.values(CONCLUSIONS).every(
         (conclusion) => hasEligibleLeaders(results, conclusion),
@@ -74,9 +74,7 @@ export function checkStatements(results: Results): void {
       "towards a gateway, gossip loses, except for a tie with the CC2420's rule":
         holds("Gossip loses towards a gateway", ({ mean }) => trails(mean), allBut(CC2420)) &&
         holds("Gossip loses towards a gateway", ({ mean }) => ties(mean), [CC2420]),
-      "it wins against TSCH if the gateway has outages": leads(
-        (testConclusion(results, ONLY_TSCH, OUTAGES) as Value).low,
-      ),
+      "it ties with TSCH if the gateway has outages": ties((testConclusion(results, ONLY_TSCH, OUTAGES) as Value).mean),
       "it ties with the CC2650's TSCH": ties((testConclusion(results, ONLY_TSCH, CC2650_TSCH) as Value).mean),
       "without TSCH, it wins against a fixed guard and unlearnt phases": (
         ["Fixed guard", "No learnt phases"] as const
@@ -101,9 +99,8 @@ export function checkStatements(results: Results): void {
       ),
       "MQTT-SN leads to a gateway up to 5 s, and ties from 20 s":
         leadsAt("deep", [1, 2, 3, 5]).every(trails) && leadsAt("deep", [20, 30]).every(ties),
-      "among neighbours, the flood leads up to 5 s": leadsAt("neighbours", [1, 2, 3, 5]).every(leads),
-      "it is still ahead at 10 s": leadsAt("neighbours", [10]).every((ratio) => ratio > 1),
-      "MQTT-SN has caught up from 20 s": leadsAt("neighbours", [20, 30]).every((ratio) => !leads(ratio)),
+      "among neighbours, the flood leads up to 20 s": leadsAt("neighbours", [1, 2, 3, 5, 10, 20]).every(leads),
+      "MQTT-SN has caught up at 30 s": leadsAt("neighbours", [30]).every(ties),
       "unicast comes within 15 % of the flood from 5 s": leadsAt("neighbours", [5, 10, 20, 30], ["unicast"]).every(
         (ratio) => Math.abs(1 / ratio - 1) < 0.15,
       ),
@@ -134,8 +131,10 @@ export function checkStatements(results: Results): void {
       "gossip by unicast delivers fewer messages": pdrOf("unicast") < pdrOf("flood"),
       "MQTT-SN leads in the grid, but only on TSCH":
         trails(leadOver("grid", "flood")) && ratioBetween(results.grid, "flood", "mqtt-sn").mean > 1,
-      "in the long tunnel, all meet the limits, and the full stack leads and keeps its locks":
-        Object.values(groupOf(long).protocols).every((entry) => listMissedLimits(entry).length === 0) &&
+      "in the long tunnel, the full stack and the longer-lived MQTT-SN meet the limits":
+        ["full-stack", "mqtt-sn"].every((protocol) => listMissedLimits(entryOf(long, protocol)).length === 0) &&
+        ratioBetween(long, "mqtt-sn", "mqtt-sn-tsch").low > 1,
+      "the full stack leads there, and keeps its locks":
         leads(leadOver("long-tunnel", "full-stack")) &&
         !["outside-guard", "startup-unfinished", "not-settled"].some((code) => long.warnings.includes(code)),
     },

@@ -6,10 +6,10 @@ import { readResults } from "../../src/tools/findings/summary.ts";
 
 describe("the section on drifting signals", () => {
   const results = readResults();
-  const log = results["office-log"];
+  const log = results["machine-log"];
   const withFilter = (crossings, changed) => ({
     ...results,
-    "office-log": { ...log, [crossings]: { ...log[crossings], filter: { ...log[crossings].filter, ...changed } } },
+    "machine-log": { ...log, [crossings]: { ...log[crossings], filter: { ...log[crossings].filter, ...changed } } },
   });
 
   it("is written from the stored results", () => {
@@ -18,7 +18,7 @@ describe("the section on drifting signals", () => {
 
   it.each([
     ["filtered", { updates: log.filtered.filter.updates / 2 }],
-    ["filtered", { missedAlarms: log.filtered.filter.alarms }],
+    ["filtered", { missedAlarms: 0 }],
     ["filtered", { falseAlarms: 0 }],
     ["sent", { missedAlarms: 1 }],
     ["sent", { lifeDays: 0.98 * log.sent.filter.lifeDays }],

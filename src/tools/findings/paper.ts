@@ -34,7 +34,7 @@ ${lifetimeTable(results)}
 
 ᵀ marks a protocol that runs on TSCH's time slots. Each figure is [the better of two](findings-data.md#hand-settings-against-the-search): with the settings that \`tune\` found, and with settings that we improved by hand.
 
-**Resonance leads only in the line of 24 neighbours, and by far only with one distant broker.** With a second broker, the flood lasts ${formatShare(tabledLead(results, "two-brokers", "flood") - 1)} longer than MQTT-SN on TSCH.
+**Of these sites, Resonance leads only in the line of 24 neighbours, and most with one distant broker.** With a second broker, the flood lasts ${formatShare(tabledLead(results, "two-brokers", "flood") - 1)} longer than MQTT-SN on TSCH.
 If the moving nodes roam a [wider field](findings-data.md#moving-over-a-wider-field) of 360 m, only the flood meets the limits, and lasts ${wide("flood")} years. MQTT-SN on TSCH lasts ${wide("mqtt-sn-tsch")} years there, but its messages are too late.`;
 }
 
